@@ -1,5 +1,6 @@
-// What the world decides about the race `deploy-order` (R-D11), in which the docker client takes part. The client
-// runs outside the world, and a replay has only its requests. So its random numbers come from a stream of their own.
+// Picks the side of the race `deploy-order`: `docker stack deploy` handles a stack's services in a varying order
+// (R-D11). The docker client runs outside the world, and a replay repeats only its requests. So the client gets a
+// separate random stream, which leaves the world's random numbers unchanged.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { races } from '../model/races.ts';
@@ -10,19 +11,23 @@ import { isLegacySeed } from '../sim/seed.ts';
 
 /** The race in one deploy. */
 export interface DeployRace {
-  /** `never` keeps the order by name, and `always` takes another one. */
+  /** `never` deploys the services sorted by name, `always` in another order, and `random` lets the seed decide. */
   readonly mode: RaceMode;
   readonly random: MapOrder;
-  /** Call it if the deploy does not take the order by name. */
+  /** Records that the services are not deployed in name order. */
   readonly onReorder: () => void;
-  /** Call it if another order would have had another outcome. It is harmful if that by name would. */
+  /**
+   * Records that the order has decided the deploy's outcome.
+   * @param isHarmful whether the outcome differs from that of a deploy in name order
+   */
   readonly meet: (stack: string, isHarmful: boolean) => void;
 }
 
 export function deployRace({ world }: Swarm): DeployRace {
   const { name, odds } = races['deploy-order'];
   const mode = world.races.modeOf(name);
-  // Unlike the time, this number stays the same if a fault delays the deploy.
+  // The number of earlier service calls selects the stream. Unlike the time, it stays the same if a fault delays the
+  // deploy.
   const earlierChanges = world.journal.filter(
     ({ input }) =>
       input.kind === 'command' &&

@@ -13,7 +13,7 @@ export interface Request {
   /** The path and query as sent, still encoded: `/v1.50/services?status=true`. */
   readonly target: string;
   readonly headers: Headers;
-  /** Text, in which other bytes than UTF-8 are escaped (`model/encoding/bytes.ts`). */
+  /** The body as text. Bytes that are not valid UTF-8 are escaped (`model/encoding/bytes.ts`). */
   readonly body: string;
 }
 
@@ -24,8 +24,8 @@ export interface Stream {
   /** Called when the client disconnects. */
   readonly close: () => void;
   /**
-   * Whether it only waits for what others do, so that a server in manual time lets none pass for it. Default:
-   * false.
+   * Whether the stream only waits for the actions of others, as a followed log does. A server that advances virtual
+   * time on demand (apps/serve/manual-time.ts) does not advance it for a passive stream. Default: false.
    */
   readonly isPassive?: () => boolean;
   /** The other direction of a hijacked connection (exec and attach). */
@@ -51,20 +51,20 @@ export interface Response {
   readonly status: number;
   readonly headers: Headers;
   readonly body: string | Stream;
-  /** If the body is a list, the JSON of each item, for a client that polls it. It is no part of the HTTP response. */
+  /** For a list, the JSON of each item, so that a polling client parses only changed items. Not sent over HTTP. */
   readonly items?: readonly string[];
-  /** What the request has asked for and is not simulated. It is no part of the HTTP response. */
+  /** The feature that the request needs and swarmlab does not simulate, if any. Not sent over HTTP. */
   readonly omission?: Omission;
 }
 
-/** Names the image of a log that is empty because its program is not simulated. Docker has no such header. */
+/** A header that Docker lacks. It names the image if a log is empty only because its program is not simulated. */
 export const unsimulatedLogHeader = 'swarmlab-unsimulated-log';
 
 /** An engine as its clients see it. */
 export interface Endpoint {
   /** @throws ConnectionLost if the engine is down, or goes down before it responds */
   readonly request: (request: Request) => Fiber<Response>;
-  /** What the engine's world decides for a `docker stack deploy`. Without it, the services go by name. */
+  /** Decides the order of the services in a `docker stack deploy`. If absent, they are deployed in name order. */
   readonly deployRace?: () => DeployRace;
 }
 

@@ -4,13 +4,13 @@ import { standardEpoch } from '../text/calendar.ts';
 
 /** Converts between the times of a world and dates, which are microseconds since 1970. */
 export interface Calendar {
-  /** The same time always has the same date. */
+  /** The date of a virtual time. The same time always has the same date. */
   dateOf(time: number): number;
-  /** The earliest time with this or a later date. For a date in the future it may be an estimate. */
+  /** The earliest virtual time whose date is `date` or later. For a date in the future, it may be an estimate. */
   timeOf(date: number): number;
   /**
-   * For a calendar whose dates do not follow virtual time: converts the present value of a counter of time, such as
-   * CPU time, so that it grows between two dates at the rate at which it grows between their times.
+   * Converts the current value of a time counter, such as CPU time, so that it grows as much per second of dates as it
+   * does per second of virtual time. Only a calendar whose dates do not follow virtual time needs this.
    */
   rescale?(counter: string, value: number): number;
 }
@@ -28,7 +28,7 @@ export function calendarFrom(epoch: number): Calendar {
 
 export const standardView: View = { calendar: calendarFrom(standardEpoch), pidOffset: 0 };
 
-/** 0 stands for no process, and stays 0. */
+/** The process ID that clients see. 0 stands for no process, and stays 0. */
 export function shownPid({ pidOffset }: View, pid: number): number {
   return pid === 0 ? 0 : pid + pidOffset;
 }

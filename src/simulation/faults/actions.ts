@@ -1,12 +1,12 @@
-// The faults that enter a world as commands to its machines. Each function acts on one machine, takes no virtual
-// time, and returns whether it has done anything.
+// Faults that are carried out by commands, such as a drain, a reboot or a killed container. The functions that inject
+// them take no virtual time, and return whether they did anything.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import type { Task } from '../model/objects.ts';
 import type { Availability } from '../model/state.ts';
 import { taskName } from '../model/task-name.ts';
 
-/** Asks the leader to change the availability of a machine's node, if it is `from`. */
+/** Asks the leader to set the availability of a machine's node to `to`, if it currently is `from`. */
 export function changeAvailability(
   swarm: Swarm,
   machine: string,
@@ -27,13 +27,13 @@ export function changeAvailability(
   return true;
 }
 
-/** Whether a machine's daemon runs, and is not about to end. */
+/** Whether a machine's Docker daemon is running, and is neither shutting down nor paused. */
 export function hasDaemon(swarm: Swarm, machine: string): boolean {
   const memory = swarm.memoryOf(machine);
   return memory !== undefined && memory.shutdown === undefined && !swarm.world.isPaused(machine);
 }
 
-/** Begins `reboot`, or `systemctl restart docker`. */
+/** Begins a graceful restart of the machine (`reboot`) or of its daemon (`systemctl restart docker`). */
 export function restartInOrder(swarm: Swarm, machine: string, what: 'machine' | 'daemon'): boolean {
   if (!hasDaemon(swarm, machine)) return false;
   const command = { kind: 'node.stop-daemon', restart: true } as const;
@@ -50,7 +50,7 @@ export function isRestarting(swarm: Swarm, machine: string): boolean {
 
 /**
  * The first task whose container runs on a machine.
- * @param name of its service, or of the task. Default: any
+ * @param name only consider the task or service with this name
  */
 export function taskOn(swarm: Swarm, machine: string, name?: string): Task | undefined {
   const agent = hasDaemon(swarm, machine) ? swarm.memoryOf(machine)?.agent : undefined;
@@ -61,7 +61,7 @@ export function taskOn(swarm: Swarm, machine: string, name?: string): Task | und
   );
 }
 
-/** Sends SIGKILL to the container of `taskOn`. */
+/** Sends SIGKILL to the container of the task that `taskOn` finds. */
 export function killContainer(swarm: Swarm, machine: string, name?: string): boolean {
   const task = taskOn(swarm, machine, name);
   if (task !== undefined) swarm.postCommand(machine, { kind: 'node.kill', taskId: task.id });
@@ -81,7 +81,7 @@ export function canHandOver(swarm: Swarm, successor: string): boolean {
   return hasDaemon(swarm, leader) && hasDaemon(swarm, successor);
 }
 
-/** Asks the leader to hand its leadership to another manager. That is no fault, but varies who a fault hits. */
+/** Asks the leader to transfer its leadership. A transfer is not a fault, but varies which leader later faults hit. */
 export function handOver(swarm: Swarm, successor: string): boolean {
   if (!canHandOver(swarm, successor)) return false;
   swarm.postCommand(swarm.leader() ?? '', { kind: 'node.hand-over', successor });

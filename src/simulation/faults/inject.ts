@@ -1,5 +1,5 @@
-// Injects and repairs the faults of a schedule, one by one. Call these functions between two events, whatever
-// the state of the machines. They take no virtual time.
+// Injects and repairs single faults of the kinds in kinds.ts. These functions take no virtual time. They must be called
+// between two events, and accept machines in any state.
 
 import { defaultOverlayPort, overlayPortOf } from '../cluster/ports.ts';
 import { registryHost } from '../cluster/shape.ts';
@@ -14,7 +14,7 @@ export interface TargetedFault {
   readonly kind: FaultKind;
   /** Machine names, or the registry's. */
   readonly targets: readonly string[];
-  /** Only for `kill`: the service whose container it hits on each target. Default: that of the first container. */
+  /** Only for `kill`: the service whose container is killed on each target. Default: the first running task's. */
   readonly service?: string;
   /** Only for `closed-port`: the swarm's data path port, if it is not the default. `injectFault` sets it. */
   readonly port?: string;
@@ -25,7 +25,7 @@ export function lasts(kind: FaultKind): boolean {
   return faultKindRecords[kind].repair !== undefined;
 }
 
-/** Whether commands on the targets of a fault cannot reach the swarm meanwhile. */
+/** Whether commands that run on a fault's targets cannot reach the swarm while the fault is in effect. */
 export function disconnects(kind: FaultKind): boolean {
   const { impact } = faultKindRecords[kind];
   return impact === 'stop' || impact === 'disconnection';
@@ -37,9 +37,9 @@ export function injectionLine(fault: TargetedFault, machines: readonly string[])
 }
 
 /**
- * The command line that repairs only this fault; undefined if it does not last.
+ * The command line that repairs only this fault; undefined if its kind needs no repair.
  * @param active the other faults that are in effect
- * @param kept changes to links that the repair must not undo
+ * @param kept changes to network links that are applied again after the repair, so that it does not undo them
  */
 export function repairLine(
   fault: TargetedFault,
@@ -83,7 +83,10 @@ export function canHit(swarm: Swarm, { kind, service }: TargetedFault, machine: 
   return injection.appliesTo?.(swarm, machine, port) ?? true;
 }
 
-/** Looks at all machines, because one that is off or outside the swarm has only the default port. */
+/**
+ * The swarm's data path port; undefined if it is the default. All machines are searched, because a machine that is off
+ * or outside the swarm reports the default port.
+ */
 function customOverlayPort({ machines, world }: Swarm): string | undefined {
   return machines
     .map(({ name }) => overlayPortOf(world.stateOf(name)))
@@ -92,10 +95,10 @@ function customOverlayPort({ machines, world }: Swarm): string | undefined {
 
 /**
  * Repairs a fault that `injectFault` has returned.
- * @param active the other faults that are in effect, and stay so
- * @param kept changes to links that the repair must not undo
- * @returns whether the repair is complete. That of a drain is a call to the leader, which may be lost: repeat
- * it, about once a second, until this is true.
+ * @param active the other faults that are in effect, and must stay in effect
+ * @param kept changes to network links that are applied again after the repair, so that it does not undo them
+ * @returns whether the repair is complete. A drain is repaired by a call to the leader, which may be lost, so the
+ * caller must repeat the repair about once a second until it returns true.
  */
 export function repairFault(
   swarm: Swarm,
@@ -137,7 +140,7 @@ function perform(swarm: Swarm, step: FaultStep, fault: TargetedFault): readonly 
   if (targets.length === 0) return [];
   if (step.effect === undefined) return targets.filter((name) => step.act?.(swarm, name, fault.service));
   const effect = step.effect({ ...scopeOf({ ...fault, targets }, machines), hosts: swarm.world.hostNames() });
-  // There is no link between all machines and the rest.
+  // Skip a network fault that has no machines on one side, as when it targets all machines.
   if (effect.some((each) => 'to' in each && each.to.length === 0)) return [];
   if (effect.some((each) => 'groups' in each && each.groups.some(({ length }) => length === 0))) return [];
   for (const each of effect) swarm.fault(each);

@@ -1,6 +1,7 @@
-// One record for each kind of fault that a schedule can hold. Campaigns, tolerance searches, plans, exports and their
-// reports all read it. A kind is made of the world's own faults (records.ts), whose `lab` lines do the same.
-// inject.ts applies it to a swarm.
+// The table of the fault kinds that swarmlab can inject, such as a crash, a partition or a drain. Each record says how
+// to inject, repair and describe its kind, either with the world's primitive faults (records.ts) or with commands
+// (actions.ts). inject.ts applies the records to a swarm. Campaigns (runs under random faults), tolerance searches (how
+// many faults a swarm survives) and exported bash scripts all use this table.
 
 import { defaultOverlayPort } from '../cluster/ports.ts';
 import type { Swarm } from '../cluster/swarm.ts';
@@ -18,7 +19,7 @@ import {
 } from './actions.ts';
 import { isReverse, recordOf } from './records.ts';
 
-/** The machines that one fault hits, and those around them. */
+/** The machines that one fault hits, and the other hosts of the world. */
 export interface Scope {
   readonly targets: readonly string[];
   /** As in `TargetedFault`. */
@@ -35,9 +36,9 @@ export interface Scope {
 export interface FaultStep {
   /** The command line that has the same effect. */
   line(scope: Omit<Scope, 'hosts'>): string;
-  /** The world's own faults that it consists of. */
+  /** The primitive faults that the step consists of. */
   effect?(scope: Scope): readonly Fault[];
-  /** For a step that is a command to each target (actions.ts). Returns whether it has done anything. */
+  /** Runs the step as a command on one target (actions.ts), if it has no `effect`. Returns whether it did anything. */
   act?(swarm: Swarm, target: string, service: string | undefined): boolean;
   /** Whether the step would change a target in its current state. Default: true. */
   appliesTo?(swarm: Swarm, machine: string, port: string | undefined): boolean;
@@ -46,28 +47,30 @@ export interface FaultStep {
 export interface FaultKindRecord {
   /** Describes the fault, such as `crash of worker1`. */
   text(targets: string, service?: string): string;
-  /** What a generator picks: one machine, a group that leaves one out, a machine with a container, or the registry. */
+  /**
+   * What a random fault targets: one machine, some but not all machines, a machine with a container, or the registry.
+   */
   readonly targets: 'machine' | 'group' | 'container' | 'registry';
   /** Whether campaigns inject it unless the user chooses the kinds. */
   readonly isDefault: boolean;
   /**
-   * What it does to its targets. After a `stop` or a `disconnection`, commands on them cannot reach the swarm. With a
-   * `degraded network` they stay ready, so Swarm moves none of their tasks.
+   * The fault's effect on its targets. After a `stop` or a `disconnection`, commands on the targets cannot reach the
+   * swarm. With a `degraded network`, their nodes stay ready, so Swarm moves none of their tasks.
    */
   readonly impact: 'stop' | 'disconnection' | 'degraded network' | 'other';
   /**
-   * Its name in the report of a tolerance search, such as `a crash`. Undefined if a search cannot try it, because a
-   * set of machines cannot have it at the same moment.
+   * The kind's name in the report of a tolerance search, such as `a crash`. Undefined if the search cannot use the
+   * kind, because it cannot be injected into a set of machines at the same moment.
    */
   readonly toleranceText: string | undefined;
-  /** The bash functions that an exported script calls. Undefined if no function can cause it on a real machine. */
+  /** The bash functions that inject and repair the fault in an exported script; undefined if none can cause it. */
   readonly exportFunctions: ExportFunctions | undefined;
   readonly injection: FaultStep;
   /** Absent if the fault is over at once, or ends by itself. */
   readonly repair?: FaultStep;
-  /** Set if it ends by itself: whether a target is still away. */
+  /** Only for a fault that ends by itself, such as a reboot: whether a target is still restarting. */
   readonly isAway?: StateTest;
-  /** Set if it changes links, which it may share with a fault that has other targets. */
+  /** The property of network links that the fault changes, if any. Its repair can undo other faults with that value. */
   readonly links?: 'cuts' | 'delay' | 'loss';
 }
 
@@ -76,7 +79,7 @@ export type ExportFunctions = readonly [injection: string, repair?: string];
 
 type StateTest = (swarm: Swarm, machine: string) => boolean;
 
-/** A step whose line is made of those of its faults. */
+/** Creates a step from primitive faults. Its command line joins their command lines. */
 function step(effect: (scope: Omit<Scope, 'hosts'>) => readonly Fault[]): FaultStep {
   const line: FaultStep['line'] = (scope) =>
     effect(scope)
@@ -98,12 +101,15 @@ function power(kind: 'crash' | 'restart' | 'pause' | 'resume', appliesTo: StateT
 }
 
 const isUp: StateTest = ({ world }, machine) => world.isUp(machine);
-/** The end of a crash would start a machine that the workload is shutting down. */
+/**
+ * Whether a machine is up and is not being powered off. Crashes skip a machine that is being powered off, because their
+ * repair would start it again.
+ */
 const staysUp: StateTest = (swarm, machine) =>
   isUp(swarm, machine) && swarm.memoryOf(machine)?.shutdown?.restart !== false;
 const powerOn = power('restart', (swarm, machine) => !isUp(swarm, machine));
 
-/** The steps of a fault that changes one setting of a machine, and skips those on which it is changed already. */
+/** The injection and repair of a fault that changes one machine setting. Each skips machines that need no change. */
 function setting(
   change: (host: string) => Fault,
   restore: (host: string) => Fault,
@@ -125,7 +131,7 @@ function mend(one: readonly string[], other: readonly string[]): readonly Fault[
 
 const heal = step(({ targets, others }) => mend(targets, others));
 
-/** @param settings a function, because a saved world distinguishes shared data from equal data */
+/** @param settings creates a new object for each direction, because a saved world records which objects are shared */
 function link(settings: () => Partial<LinkSettings>): FaultStep {
   return step(({ targets, others }) => [
     { kind: 'link', from: targets, to: others, settings: settings() },
@@ -373,7 +379,7 @@ export type FaultKind = keyof typeof records;
 
 export const faultKindRecords: Readonly<Record<FaultKind, FaultKindRecord>> = records;
 
-/** Other names of kinds: those of their `lab` commands. */
+/** Aliases of fault kinds, which match the names of their `lab` commands. */
 const aliases = { isolate: 'cut', 'tear-write': 'torn-write', 'close-port': 'closed-port' } as const;
 
 /** A kind of fault under any of its names. `isolate` is the usual name of `cut`. */
@@ -387,7 +393,7 @@ export function isFaultName(word: string): word is FaultName {
   return isFaultKind(word) || Object.hasOwn(aliases, word);
 }
 
-/** The name that people read. Data keeps `cut`, which is also a `lab` command that does something else. */
+/** The name to show to users. `cut` is shown as `isolate`, because the command `lab cut` does something else. */
 export function usualName(kind: FaultKind): FaultName {
   return kind === 'cut' ? 'isolate' : kind;
 }

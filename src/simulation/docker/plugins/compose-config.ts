@@ -1,4 +1,4 @@
-// docker compose config
+// `docker compose config`: prints the merged compose files, or lists their services, images, volumes or networks.
 
 import { absolute } from '../../text/path.ts';
 import type { Command, Invocation } from '../command-line/command.ts';
@@ -51,7 +51,7 @@ function print(project: Project, invocation: Invocation): void {
     return;
   }
   const text = printProject(withEnvFiles(project, host));
-  // The exit code is then the only result, and the real Compose may reject more.
+  // With `--quiet`, the exit code is the only result, so report that the real Compose may reject more files.
   if (flags.on('quiet'))
     omit(
       host,
@@ -62,7 +62,7 @@ function print(project: Project, invocation: Invocation): void {
   else host.out(text);
 }
 
-/** Undefined if no flag asks for a list. */
+/** The names that `--services`, `--images`, `--volumes` or `--networks` lists; undefined without these flags. */
 function listedNames(project: Project, { flags }: Invocation): Iterable<string> | undefined {
   const services = [...project.services.keys()];
   if (flags.on('services')) return services;

@@ -1,4 +1,4 @@
-// The commands and flags that a plugin has, and that have no effect here or are refused.
+// Helpers that declare the commands and flags of a CLI plugin (compose, buildx) that swarmlab ignores or rejects.
 
 import type { Command, Invocation } from '../command-line/command.ts';
 import type { Flag, FlagType } from '../command-line/flag.ts';
@@ -18,7 +18,7 @@ export function refuseFlags(refused: readonly Flag[], flags: Flags, { path, host
   if (flag !== undefined) throw new CommandFailure(omit(host, `${path} --${flag.name} is not simulated`));
 }
 
-/** Commands that only say that they are not simulated. @param names separated by spaces */
+/** Creates hidden commands that only print "not simulated" and the remedy. @param names separated by spaces */
 export function omittedCommands(names: string, remedy: string, exitCode: number): readonly Command[] {
   const run = immediate(({ path, host }) => {
     host.err(`${omit(host, `${path} is not simulated`, remedy)}\n`);

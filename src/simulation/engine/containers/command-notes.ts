@@ -1,4 +1,5 @@
-// Delivers the world's notes about the commands of a container to the requests that follow them.
+// Passes the output and exits of the commands in a container to the attach and exec requests that wait for them. The
+// node reports these as notes: notifications to code that watches the world from outside.
 
 import type { CommandNote } from '../../agent/commands/state.ts';
 import type { Container } from '../../agent/container.ts';
@@ -7,7 +8,7 @@ import type { Engine } from '../node.ts';
 
 type Listener = (note: CommandNote) => void;
 
-/** Watchers cannot be removed, so each swarm gets one, and the listeners go away with their container. */
+/** The swarms that have a watcher. A watcher cannot be removed, so all listeners of a swarm share one. */
 const watched = new WeakSet<Swarm>();
 const listeners = new WeakMap<Container, Set<Listener>>();
 

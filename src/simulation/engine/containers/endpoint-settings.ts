@@ -13,7 +13,7 @@ import { type Engine, volatileStateOf } from '../node.ts';
 import { fromSettings, toSettings } from '../wire/settings.ts';
 import { type CreateRequest, requestedNetworkMode } from './request.ts';
 
-/** The network of the network mode first, then the others of the request. */
+/** The networks that a create request asks for, starting with the one that its `NetworkMode` names. */
 export function networksOfRequest(engine: Engine, request: CreateRequest): readonly ContainerNetwork[] {
   const endpoints = Object.entries(request.NetworkingConfig?.EndpointsConfig ?? {});
   const mode = requestedNetworkMode(request);
@@ -39,7 +39,10 @@ export function networkConflict(networks: readonly ContainerNetwork[]): string |
     : undefined;
 }
 
-/** A connection to the network with this name or ID. One that the machine does not have is left to the managers. */
+/**
+ * Builds a connection to the network with this name or ID. A network that is not local to the machine is assumed to be
+ * a swarm network, which the managers resolve later.
+ */
 export function toContainerNetwork(
   engine: Engine,
   key: string,
@@ -62,7 +65,7 @@ export function toContainerNetwork(
   };
 }
 
-/** The fields that a client can set. The others describe a running container. */
+/** Extracts the endpoint fields that a client can set. The other fields describe a running container. */
 function settingsOf(
   endpoint: api.ContainerEndpoint,
 ): Pick<ContainerNetwork, 'aliases' | 'fixedAddress' | 'request'> {
@@ -80,11 +83,11 @@ function settingsOf(
 /** The settings that a standalone container was connected with. */
 export function requestedEndpoint({ request, aliases }: ContainerNetwork): api.ContainerEndpoint {
   const endpoint = fromSettings(endpointSettings, request);
-  // A loaded session may have the aliases without the request.
+  // In a world that was loaded from a file, a connection may have aliases but no stored request.
   return aliases.length === 0 ? endpoint : { ...endpoint, Aliases: aliases };
 }
 
-/** The MAC address that was asked for, as an interface shows it; empty if there is none. */
+/** The requested MAC address in lower case with colons; empty if none was requested. */
 export function requestedMac(network: ContainerNetwork): string {
   const digits = requestedEndpoint(network).MacAddress.replace(/[-:.]/g, '');
   return (digits.toLowerCase().match(/../g) ?? []).join(':');

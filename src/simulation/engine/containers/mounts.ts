@@ -1,5 +1,5 @@
-// The mounts of a standalone container, from the five fields of its create request that can name one (moby:
-// daemon/volumes.go and volume/mounts/linux_parser.go).
+// Builds the mounts of a standalone container from the `Binds`, `Mounts`, `Tmpfs`, `Volumes` and `VolumesFrom` of its
+// create request (moby: daemon/volumes.go and volume/mounts/linux_parser.go).
 
 import { invalidMountError } from '../../agent/mounts.ts';
 import { quote } from '../../model/encoding/quote.ts';
@@ -14,7 +14,7 @@ import { fromMount } from '../wire/container-spec.ts';
 import { findContainer } from './local-containers.ts';
 import type { AdjustedRequest } from './request-versions.ts';
 
-/** A mode has at most one word of each group. */
+/** The options in the mode of a bind, such as `ro,z`. A mode may have at most one option of each group. */
 const modeGroups = [
   ['ro', 'rw'],
   ['z', 'Z'],
@@ -54,7 +54,7 @@ export function mountsOfRequest(
   return mounts;
 }
 
-/** The mounts of `CONTAINER[:MODE]`. */
+/** The volume and bind mounts that `--volumes-from CONTAINER[:MODE]` copies from another container. */
 function borrowedMounts(engine: Engine, text: string): readonly Mount[] {
   const [key = '', mode] = text.split(':');
   if (key === '') throw invalid('volumes-from specification cannot be an empty string');

@@ -1,6 +1,6 @@
-// Records the events of one engine: swarm changes as this manager's store applies them (R-R35), and local
-// events of the machine. The watchers poll after every world event that involves the machine. The log is
-// volatile, so it is empty after a restart.
+// Records the events of one engine for `docker events`: swarm changes as this manager's store applies them (R-R35), and
+// local events of the machine. After every world event that involves the machine, three watchers look for changes in
+// the swarm, the local objects and the execs. The log is volatile, so it is empty after a restart.
 
 import type { NodeMemory, SwarmTypes } from '../../cluster/types.ts';
 import type { SimEvent } from '../../sim/event.ts';
@@ -21,7 +21,7 @@ export class EventRecorder {
   readonly #execWatcher: ExecEventWatcher;
   #memory: NodeMemory | undefined;
 
-  /** @param replayed the recorder to take over from. It has followed a replay of this run up to now. */
+  /** @param replayed a recorder that has watched a replay of this run up to now. This recorder continues its log. */
   constructor(engine: Engine, replayed?: EventRecorder) {
     this.log = replayed?.log ?? new EventLog();
     const recording: RecordingEngine = { ...engine, events: this.log };
@@ -37,7 +37,7 @@ export class EventRecorder {
     this.#execWatcher.takeOver(replayed.#execWatcher);
   }
 
-  /** Call it after every world event of the machine, and after every fault, which may affect any machine. */
+  /** Must be called after every world event of the machine, and after every fault, which may affect any machine. */
   onEvent(body: EventBody): void {
     if (body.kind === 'node.exec') this.#execWatcher.onStart(body.taskId, body.exec);
     this.#execWatcher.poll();
@@ -51,7 +51,7 @@ export class EventRecorder {
     if (!isIrrelevant(body)) this.#localWatcher.poll(onlyContainerOf(body));
   }
 
-  /** Call it with every note of the machine. */
+  /** Must be called with every note (a notification to the world's watchers) that the machine emits. */
   onNote(note: SwarmTypes['note']): void {
     if (note.kind === 'container.exec-ended') this.#execWatcher.onEnd(note);
     else if (note.kind === 'image' || note.kind === 'pruned') this.#localWatcher.onNote(note);

@@ -29,12 +29,12 @@ interface SeenNetwork {
 interface SeenContainer {
   readonly container: Container;
   attributes: Attributes;
-  /** The config that the attributes were derived from. */
+  /** The config that `attributes` was derived from. */
   config: Container['config'];
-  /** The networks that it was reported as connected to, and the list that they were derived from. */
+  /** The networks reported as connected. `connections` is the container's own list, from which they were derived. */
   networks: readonly SeenNetwork[];
   connections: Container['networks'] | undefined;
-  /** The number of its current run. */
+  /** How many times the container has been started. */
   starts: number;
   finishedAt: number;
   paused: boolean;
@@ -47,7 +47,7 @@ interface SeenContainer {
   probing: boolean;
   /** The number of signals reported. */
   signals: number;
-  /** Virtual time, microseconds; undefined before it runs. */
+  /** When the current run started, in microseconds of virtual time; undefined before the container runs. */
   startedAt: number | undefined;
 }
 
@@ -67,7 +67,7 @@ export class LocalEventWatcher {
     this.#engine = engine;
   }
 
-  /** Resets the baseline after the machine started or went down. */
+  /** Takes the machine's current objects as known, without emitting events. Called after it starts or goes down. */
   reset(memory: NodeMemory | undefined): void {
     this.#memory = memory;
     this.#volumes = volumesOf(memory);
@@ -88,7 +88,7 @@ export class LocalEventWatcher {
     }
   }
 
-  /** Takes a new agent's existing containers and networks as the baseline. */
+  /** Takes a new agent's existing containers and networks as known, without emitting events. */
   #resetAgent(memory: NodeMemory | undefined): void {
     this.#agent = memory?.agent;
     this.#overlays = overlaysOf(this.#agent);
@@ -223,7 +223,7 @@ export class LocalEventWatcher {
     }
   }
 
-  /** Resets the baseline of what a container counts anew each time it is started. */
+  /** Resets the tracked health, probes, signals and start time, because a container resets them at each start. */
   #beginRun(seen: SeenContainer): void {
     const { starts, health, probes, signals } = seen.container;
     seen.starts = starts;
@@ -339,7 +339,7 @@ export class LocalEventWatcher {
     return { id, name, driver };
   }
 
-  /** Sorted by name; Docker leaves the order unspecified. A task without networks is on the machine's bridge. */
+  /** A container's networks, sorted by name (Docker's order is unspecified). A task without any is on `bridge`. */
   #networksOfContainer({ networks, taskId }: Container): readonly SeenNetwork[] {
     if (networks.length === 0 && taskId !== '') return [this.#localNetwork('bridge')];
     return networks
@@ -381,7 +381,7 @@ function execId({ container, probes }: SeenContainer): string {
   return hexOf(`${container.id}/${probes}`, 64);
 }
 
-/** A probe that takes too long is killed. */
+/** The exit code of a health probe. A probe that times out is killed. */
 function exitCodeOf(probe: ProbeResult | undefined): number {
   if (probe?.result === 'timed-out') return killedExitCode;
   return probe?.result === 'failed' ? 1 : 0;

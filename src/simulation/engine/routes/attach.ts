@@ -22,12 +22,15 @@ export const attachRoutes: readonly Route[] = [
 
 const abandonedRuns = new WeakMap<Container, number>();
 
-/** How often attached clients were told that the container's command is not simulated. They stop waiting then. */
+/**
+ * How often attached clients were told that the container's command is not simulated. When this count rises, pending
+ * attach and wait requests end, because the container will not exit by itself.
+ */
 export function timesAbandoned(container: Container): number {
   return abandonedRuns.get(container) ?? 0;
 }
 
-/** The stream ends with the container's current run, or with its next one if it is not running. */
+/** Attaches a client. The stream ends when the container next exits, even if it has not been started yet. */
 function attach(engine: Engine, call: RouteCall): Reply {
   const { query, params } = call;
   const [key = ''] = params;
@@ -84,7 +87,7 @@ function attach(engine: Engine, call: RouteCall): Reply {
   return hijackedReply(call, stream, config.tty);
 }
 
-/** No simulated program depends on the size. */
+/** Only validates the request and emits its event, because no simulated program depends on the terminal's size. */
 function resize(engine: Engine, { query, params: [key = ''] }: RouteCall): Reply {
   const [height, width] = readSize(query);
   const local = findContainer(engine, key);

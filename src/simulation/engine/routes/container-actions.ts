@@ -1,5 +1,5 @@
-// Routes that start, stop, pause, remove and wait for a container. If it has a task, the task notices an exit
-// and the swarm reacts.
+// Routes that start, stop, pause, remove and wait for a container. If the container belongs to a task, the agent
+// notices its exit and the swarm reacts.
 
 import { addressInUseError, configOnlyError } from '../../agent/attachments.ts';
 import { type Container, isUp } from '../../agent/container.ts';
@@ -97,7 +97,7 @@ function stopCommand(
 }
 
 function* start(engine: Engine, { request, query, params: [key = ''] }: RouteCall): Fiber<Reply> {
-  // The daemon allows for `{}` and `null`.
+  // The daemon tolerates a short body, such as `{}` or `null`.
   if (request.body.length > 7) {
     throw invalid(
       'starting container with non-empty request body was deprecated since API v1.22 and removed in v1.24',
@@ -150,7 +150,7 @@ function* startWith(
   if (startError !== '') throw new RequestFailure(startErrorStatus(startError), errorPrefix + startError);
 }
 
-/** moby: daemon/errors.go, setExitCodeFromError */
+/** The HTTP status for the error of a failed start (moby: daemon/errors.go, setExitCodeFromError). */
 function startErrorStatus(error: string): number {
   if (/network \S+ not found$/.test(error)) return 404;
   if (error.endsWith(addressInUseError) || error.endsWith(configOnlyError)) return 403;
@@ -161,7 +161,7 @@ function startErrorStatus(error: string): number {
     : 500;
 }
 
-/** A local network can be removed while its containers are stopped. */
+/** Throws 404 if one of the container's local networks was removed while the container was stopped. */
 function checkLocalNetworks(engine: Engine, { networks }: Container): void {
   const existing = localNetworks(engine);
   const missing = networks.find(
@@ -249,7 +249,8 @@ function wait(engine: Engine, { params: [key = ''], query, version }: RouteCall)
       const StatusCode = isAbandoned() ? notSimulatedExitCode : container.exitCode;
       return new TextEncoder().encode(`${encodeJson({ StatusCode })}\n`);
     },
-    // A client waits before it starts the container.
+    // The request is passive until the container starts, because a client sends it before the start request. It is also
+    // passive while the container's command waits for input.
     isPassive: () =>
       (container.exits === exits && !isUp(container) && !isRunning(container)) ||
       (container.commands !== undefined && awaitsInput(container.commands.table, mainSession)),
@@ -273,7 +274,7 @@ function* remove(engine: Engine, { params: [key = ''], query }: RouteCall): Fibe
       taskId: container.key,
       ...(boolParameter(query, 'v') && { volumes: true }),
     });
-    // It may have been started meanwhile.
+    // Another client may have started the container meanwhile, and then it is not removed.
     yield* waitFor(engine, () => isGone(engine, container) || isUp(container));
     if (isGone(engine, container)) return empty(204);
   }

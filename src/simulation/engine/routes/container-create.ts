@@ -37,7 +37,7 @@ export const containerCreateRoutes: readonly Route[] = [
   { method: 'POST', path: '/networks/{}/disconnect', handle: disconnect },
 ];
 
-/** The daemon never pulls: a client does that after a 404, and asks again. */
+/** Creates a container. A missing image gives 404, after which the client pulls the image and tries again. */
 function* create(engine: Engine, { request, query, version }: RouteCall): Fiber<Reply> {
   const { request: body, warnings } = createRequestAsOf(readBody(request, createRequest), version);
   if (!isOlder(version, '1.41')) checkPlatform(engine, query.get('platform'));
@@ -82,7 +82,7 @@ function findConnection({ networks }: Container, key: string): ContainerNetwork 
   );
 }
 
-/** A container that is not running gets its address, or the error, when it starts. */
+/** Connects a container to a network. A stopped container gets its address, or an error, only when it starts. */
 function* connect(engine: Engine, { request, params: [key = ''] }: RouteCall): Fiber<Reply> {
   const body = readBody(request, connectRequest);
   const container = findStandalone(engine, body.Container);
@@ -94,7 +94,8 @@ function* connect(engine: Engine, { request, params: [key = ''] }: RouteCall): F
       ? new RequestFailure(409, `${name} is already attached to network ${existing.name}`)
       : new RequestFailure(403, `endpoint with name ${name} already exists in network ${existing.name}`);
   }
-  // A stopped container keeps its settings on a local network, and gets the new ones on a swarm network.
+  // If a stopped container is connected again, it keeps its old settings on a local network, but gets the new settings
+  // on a swarm network.
   if (existing?.scope === 'local') return empty(200);
   if (existing !== undefined) yield* removeConnection(engine, container, existing);
   if (network.name === 'host') {
@@ -145,7 +146,10 @@ function notConnected(engine: Engine, container: Container, key: string, force: 
     : new RequestFailure(500, `${prefix} network ${found.Name}`);
 }
 
-/** With force, a name that is no container's stands for an endpoint that was left behind. Here none ever is. */
+/**
+ * The error for a forced disconnect of a name that matches no container. Docker would remove a stale endpoint of that
+ * name, but swarmlab never leaves one behind.
+ */
 function noEndpoint(engine: Engine, key: string, name: string): RequestFailure {
   const { Containers } = findNetworkHere(engine, key);
   return Object.values(Containers ?? {}).some(({ Name }) => Name === name)

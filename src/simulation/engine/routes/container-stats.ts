@@ -22,7 +22,7 @@ import { engineRelease } from '../version.ts';
 import { processesOf } from './container-top.ts';
 
 const sampleInterval = second;
-/** Of an image without figures. */
+/** The memory usage of a container whose image's behaviour profile gives none. */
 const defaultMemoryBytes = 4 * 1024 * 1024;
 
 /** The entries of `memory.stat` that the engine passes on. All memory is anonymous and active. */
@@ -66,7 +66,7 @@ export function* stats(engine: Engine, { query, version, params: [key = ''] }: R
   return next === undefined ? empty() : typedJson(containerStats, next);
 }
 
-/** A sample each second, until the container is removed. A reader that is behind gets one for the whole gap. */
+/** Streams a sample each second until the container is removed. A slow reader gets one sample for the whole gap. */
 function streamOf(engine: Engine, local: LocalContainer, first: ContainerStats): Stream {
   let last: ContainerStats | undefined;
   let dueAt = 0;
@@ -81,7 +81,7 @@ function streamOf(engine: Engine, local: LocalContainer, first: ContainerStats):
   };
 }
 
-/** Undefined if the container is removed before `dueAt`. */
+/** Waits until `dueAt` and takes a sample; undefined if the container is removed first. */
 function* nextSample(
   engine: Engine,
   local: LocalContainer,

@@ -14,7 +14,7 @@ import { json, type Reply, type RouteCall } from '../route.ts';
 import { shownPid } from '../view.ts';
 import { execPid, requireActive } from './exec.ts';
 
-/** The IDs are the machine's. */
+/** A process of a container. `pid` and `parent` are the IDs on the machine, not those inside the container. */
 interface ListedProcess {
   readonly pid: number;
   readonly parent: number;
@@ -23,7 +23,7 @@ interface ListedProcess {
   readonly argv: readonly string[];
 }
 
-/** How many IDs before a container's first process its shim has. */
+/** The PID of a container's containerd shim is this much lower than that of its first process. */
 const shimDistance = 20;
 const fullColumns = ['UID', 'PID', 'PPID', 'C', 'STIME', 'TTY', 'TIME', 'CMD'] as const;
 const userColumns = [

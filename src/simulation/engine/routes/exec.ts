@@ -29,9 +29,9 @@ interface Exec {
   readonly id: string;
   readonly container: Container;
   readonly options: TypeOf<typeof execOptions>;
-  /** The container's count of exits when the exec was started; undefined until then. */
+  /** `container.exits` when the exec was started, which identifies the container's run; undefined until then. */
   startedInRun: number | undefined;
-  /** `error` is why it could not be started; empty otherwise. */
+  /** How the exec ended. `error` says why it could not be started, and is empty if it ran. */
   end: { readonly exitCode: number; readonly error: string } | undefined;
 }
 
@@ -57,7 +57,10 @@ function create(engine: Engine, { request, params: [key = ''] }: RouteCall): Rep
   return json({ Id: id }, 201);
 }
 
-/** The same in a replay. A loaded world may still run execs that this engine does not know. */
+/**
+ * Returns an unused exec ID, which is the same in a replay. It also avoids the IDs of running execs, because a loaded
+ * world may have some that are not in `known`.
+ */
 function newId(container: Container, known: ReadonlyMap<string, Exec>): string {
   for (let count = known.size; ; count++) {
     const id = sha256(`exec ${count} of ${container.id}`);
@@ -131,7 +134,7 @@ function launch(engine: Engine, exec: Exec, stream: ProcessStream | undefined): 
   });
 }
 
-/** Undefined until it has ended. An exec does not outlive the run of its container. */
+/** The result of an exec; undefined until it has ended. An exec counts as killed once its container has exited. */
 function endOf({ end, startedInRun, container }: Exec): Exec['end'] {
   const isKilled = startedInRun !== undefined && container.exits > startedInRun;
   return end ?? (isKilled ? { exitCode: killedExitCode, error: '' } : undefined);
@@ -144,7 +147,7 @@ export function pendingExecs(container: Container): readonly string[] {
     .map(({ id }) => id);
 }
 
-/** No simulated program depends on the size. */
+/** Only validates the request, because no simulated program depends on the terminal's size. */
 function resize(engine: Engine, call: RouteCall): Reply {
   readSize(call.query);
   findActiveExec(engine, call);
@@ -178,7 +181,7 @@ function inspect(engine: Engine, call: RouteCall): Reply {
   });
 }
 
-/** The machine's process IDs are not simulated, so this is only distinct and plausible. */
+/** A plausible PID for an exec, derived from its ID. The machine's processes are not simulated. */
 export function execPid(id: string): number {
   return 10_000 + Number.parseInt(id.slice(0, 4), 16);
 }

@@ -1,5 +1,5 @@
-// `GET /images/get` and `POST /images/load`. An image has no layers, so its archive holds what the simulator knows of
-// it, and only a simulated engine can load that.
+// `GET /images/get` and `POST /images/load`, for `docker save` and `docker load`. A simulated image has no layers, so
+// the archive holds only its metadata as JSON, and only a simulated engine can load it.
 
 import { findImage, imageIdOf, storedReference } from '../../agent/local-images.ts';
 import { arrayOfBytes } from '../../model/encoding/bytes.ts';
@@ -30,7 +30,7 @@ interface SavedImage {
   readonly tags: readonly string[];
 }
 
-/** The hash shows that a member is as it was saved. */
+/** The name of an image's file in the archive. It has the content's hash, so `load` can reject any other file. */
 function memberName(content: string): string {
   return `swarmlab/${sha256(content)}.json`;
 }
@@ -54,7 +54,7 @@ function save(engine: Engine, { request, query, params }: RouteCall): Reply {
   return { status: 200, type: 'application/x-tar', body };
 }
 
-/** A repository stands for all its tags. An image that is named by ID or digest is saved without any. */
+/** The images and tags to save for `key`. A repository selects all its tags, and an ID or a digest selects no tag. */
 function selectedBy(engine: Engine, key: string): (readonly [key: string, tags: readonly string[]])[] {
   const wanted = tryParseImage(key);
   const tags = [...volatileStateOf(engine).images.values()]

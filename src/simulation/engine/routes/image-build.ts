@@ -20,7 +20,7 @@ import type { Reply, RouteCall } from '../route.ts';
 import { fromMap } from '../wire/common.ts';
 import { jsonLines } from './image-push.ts';
 
-/** An invalid Dockerfile is an HTTP error; a step that fails ends the output. */
+/** Builds an image. An invalid Dockerfile is an HTTP error, while a failed step ends the output with its error. */
 export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   if (request.headers.get('content-type') !== 'application/json') {
     const remedy = 'run docker build in a swarmlab script or shell, or describe the image with lab image';
@@ -107,7 +107,7 @@ function* baseImage(
   return { digest: image.digest, config: imageConfig(image) };
 }
 
-/** One caveat for all builds of a run. The warning of each build has its lines. */
+/** The notice for the run's report, which is the same for all builds. `skippedWarning` lists the lines of one build. */
 const skippedSteps = {
   what: 'swarmlab builds only the metadata of an image: RUN, COPY and ADD were not run',
 };

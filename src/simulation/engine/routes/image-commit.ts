@@ -1,5 +1,5 @@
-// `POST /commit`. The image has the container's configuration, and the files that were written outside its mounts
-// (moby: daemon/commit.go).
+// `POST /commit`: creates an image from a container's configuration and the files that the container has written
+// outside its mounts (moby: daemon/commit.go).
 
 import type { Container } from '../../agent/container.ts';
 import { imageIdOf, storedReference } from '../../agent/local-images.ts';
@@ -39,7 +39,7 @@ export function* commit(engine: Engine, { request, query }: RouteCall): Fiber<Re
   };
   const digest = `sha256:${sha256(JSON.stringify([container.id, engine.swarm.world.now, config]))}`;
   const id = imageIdOf(digest);
-  // The name selects the behaviour profile, and the new image runs the same program.
+  // The new image keeps the old image's internal name, which selects the simulated program that it runs.
   const name = images.get(container.imageId)?.name ?? id;
   sendCommand(engine, { kind: 'node.add-image', digest, name, config });
   yield* waitFor(engine, () => volatileStateOf(engine).images.has(id));
@@ -55,7 +55,7 @@ function referenceOf(repository: string, tag: string): string | undefined {
 }
 
 function committedConfig({ config, image, env, layer, ...container }: Container): ImageConfig {
-  // A check that is turned off stays so in the image.
+  // A health check that is disabled in the container stays disabled in the image.
   const healthCheck = config.healthCheck?.test[0] === 'NONE' ? config.healthCheck : container.healthCheck;
   const hasEntrypoint = config.entrypoint.length > 0;
   const ports = config.ports.map(({ targetPort, protocol }) => `${targetPort}/${protocol}`);

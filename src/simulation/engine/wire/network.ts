@@ -17,7 +17,7 @@ import { formatInstant } from '../encoding/time.ts';
 import type { View } from '../view.ts';
 import { fromMap, fromOptionalMap, toMap, toMapOrNull, toMeta } from './common.ts';
 
-/** What the allocator has stored of the driver. It keeps no options of a node-local network (R-A10). */
+/** The driver name and options that the allocator has stored. A node-local network has no options (R-A10). */
 function driverState(network: Network): { readonly Name: string; readonly Options: api.StringMap | null } {
   const { spec, ipam } = network;
   if (ipam === undefined) return { Name: isNodeLocal(spec) ? spec.driver : '', Options: null };
@@ -29,7 +29,7 @@ function withOption(options: Labels | undefined, key: string, value: string): ap
   return toMap(fromMap({ ...toMap(options), [key]: value }));
 }
 
-/** What the allocator has stored of the addresses. It adds its own option to those of the spec, if there are any. */
+/** The IPAM state that the allocator has stored. It adds `serialOption` only if the spec has IPAM options. */
 function ipamState(network: Network): Ipam {
   const { spec, ipam } = network;
   if (ipam === undefined) return { Driver: '', Options: null, Config: isNodeLocal(spec) ? [] : null };

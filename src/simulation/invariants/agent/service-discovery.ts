@@ -18,11 +18,11 @@ import { ingressPorts } from '../scheduling/complete-allocation.ts';
 
 /** How long a service must be unchanged before it is compared, and how long a difference may then last. */
 const spreadTime = 2 * second;
-/** What a fault has lost is repaired by the full syncs, which come every 30 s. */
+/** The time allowed for gossip to recover after a fault. Full syncs, every 30 s, restore the lost updates. */
 const repairTime = 2 * minute;
 /**
- * Comparing a node takes time in proportion to the number of tasks. Above this product of nodes and tasks, the
- * remaining nodes wait for the next tick, because an event that takes seconds looks like a hang to the watchdog.
+ * Limits the work per tick, counted as compared nodes times tasks in the store. The remaining nodes wait for the next
+ * tick, because an event that computes for seconds would be mistaken for an endless loop (tools/io/watchdog.ts).
  */
 const tasksPerTick = 50_000;
 
@@ -31,9 +31,15 @@ export const serviceDiscovery: Invariant = {
   name: 'when a service has settled, the nodes of its tasks resolve its names and balance its virtual IPs to exactly its running tasks',
   watch(assert, { world, onUnchecked }) {
     const disturbances = new Disturbances(world);
-    /** By virtual IP, its service and ports; `shared` once it has had others, which breaks balancers (R-N8). */
+    /**
+     * By virtual IP, its service and ports. `shared` means that these have changed, which can break the load balancers
+     * as in Docker (R-N8), so the balancers of that IP are not checked.
+     */
     const owners = new Map<string, string>();
-    /** When a removed node, or the other half of a split swarm, was last seen running. It may keep its containers and its part in the gossip. */
+    /**
+     * When a removed node, or the other half of a split swarm, was last seen running. Such nodes may keep their
+     * containers and continue to gossip, so the check is suspended until `repairTime` later.
+     */
     let removedNodeSeenAt = Number.NEGATIVE_INFINITY;
     const removedNodes = new Set<string>();
     const isRemovedNode = (host: string): boolean =>
@@ -58,7 +64,10 @@ export const serviceDiscovery: Invariant = {
         const hostOf = (nodeId: string): string | undefined =>
           dispatcher.nodes.get(nodeId)?.session?.route[0];
 
-        /** A node that shuts down or leaves withdraws its endpoints, and does not report that its tasks end. */
+        /**
+         * The host of a connected node; undefined if the node is shutting down or leaving. Such a node withdraws its
+         * endpoints, but does not report that its tasks end.
+         */
         function servingHost(nodeId: string): string | undefined {
           const host = hostOf(nodeId);
           const memory = memoryOf(world, host);
@@ -66,7 +75,10 @@ export const serviceDiscovery: Invariant = {
           return memory.shutdown === undefined && memory.leaving === undefined ? host : undefined;
         }
 
-        /** Both halves keep the swarm's gossip keys, and each assigns tasks and addresses of its own. */
+        /**
+         * Whether `--force-new-cluster` has split the swarm in two. Both halves keep the swarm's gossip keys, but each
+         * assigns its own tasks and addresses.
+         */
         function isSplit(): boolean {
           const isRival = (host: string): boolean => {
             const other = memoryOf(world, host)?.manager;
@@ -167,7 +179,7 @@ function findWrongName(
   running: readonly Task[],
 ): string | undefined {
   const { name } = task.serviceAnnotations;
-  // A balancer keeps the virtual IP of the task that it was created for.
+  // After an update, the name may resolve to an older virtual IP: a balancer keeps the IP of its first task.
   const wasUpdated = state.get('service', task.serviceId)?.updateStatus !== undefined;
   for (const network of joinedNetworks(task)) {
     if (state.get('network', network.networkId)?.spec.ingress !== false) continue;

@@ -1,6 +1,6 @@
-// An agent keeps its session for as long as nothing disturbs it, and gives it up when a message is lost (R-R185 to
-// R-R189). Reconnecting repairs almost anything, so
-// a session that breaks for no reason would otherwise hide the bug that broke it.
+// An agent keeps its dispatcher session unless a fault or a change in the swarm ends it, and closes the session when a
+// message is lost (R-R185 to R-R189). Reconnecting repairs almost anything, so a session that breaks for no reason
+// would otherwise hide the bug that broke it.
 
 import type { AgentState } from '../../agent/state.ts';
 import type { NodeFailure } from '../../cluster/membership/restart.ts';
@@ -11,18 +11,21 @@ import type { NodeDescription } from '../../model/objects.ts';
 import { Disturbances } from '../harness/disturbances.ts';
 import { hasSplitFrom, type Invariant, memoryOf } from '../harness/invariant.ts';
 
-/** A message that a fault has lost is missed within a heartbeat period and a call's timeout. */
-const aftermath = 15 * second;
+/**
+ * How long after a disturbance a session may still break. An agent notices a lost message within a heartbeat period
+ * plus a call's timeout.
+ */
+const detectionTime = 15 * second;
 
 /** A session at its latest heartbeat. */
 interface Heartbeat {
   readonly at: number;
   readonly agent: AgentState;
   readonly description: NodeDescription;
-  /** The last failure of the swarm node. Each one closes the session, and has a new record. */
+  /** The last failure of the swarm node. Each failure closes the session, and is a new object. */
   readonly failure: NodeFailure | undefined;
   readonly route: readonly string[];
-  /** The managers that forward its calls. Their machines may soon run others, even of another swarm. */
+  /** The managers that forward the agent's calls. Kept as objects, because a host may later run another manager. */
   readonly relays: readonly (ManagerState | undefined)[];
   /** The IDs of the heartbeat and of the session call, and how many messages had been sent in the session. */
   readonly id: number;
@@ -43,8 +46,12 @@ export const stableSessions: Invariant = {
       fault: (fault) => disturbances.record(fault),
       leadership({ host, manager, components: { dispatcher } }) {
         const heartbeats = new Map<string, Heartbeat>();
-        /** When the leadership began, a role changed, or a call arrived that its agent no longer waits for. */
-        let upsetAt = world.now;
+        /**
+         * The last time that the leader saw a valid reason for sessions to break: its leadership began, a node was
+         * removed or changed its role, a leftover timer may have marked a node down (R-R246), or an unexpected session
+         * call arrived.
+         */
+        let disturbedAt = world.now;
 
         function checkHeartbeat(nodeId: string, id: number): void {
           const session = dispatcher.nodes.get(nodeId)?.session;
@@ -57,7 +64,7 @@ export const stableSessions: Invariant = {
           if (own.phase !== 'open' || own.call !== call) return;
           // A delayed heartbeat of an earlier session is served too if the session has kept its ID.
           if (!('call' in own.heartbeat) || own.heartbeat.call !== id) return;
-          // The agent has had the reply to its last heartbeat, which says how many messages were sent.
+          // The reply to the previous heartbeat told the agent how many messages were sent, so it must notice a gap.
           assert(
             last?.call !== call || own.sequence >= last.sequence,
             () => `${route[0]} keeps a session in which it has lost a message`,
@@ -85,7 +92,7 @@ export const stableSessions: Invariant = {
                 action.before.role !== action.before.spec.role ||
                 action.after.role !== action.after.spec.role
               )
-                upsetAt = world.now;
+                disturbedAt = world.now;
             }
           },
           served(call, [reply]) {
@@ -95,12 +102,12 @@ export const stableSessions: Invariant = {
             const last = heartbeats.get(call.nodeId);
             heartbeats.delete(call.nodeId);
             const waiting = last?.agent.session;
-            if (waiting?.phase !== 'opening' || waiting.pending.call !== call.id) upsetAt = world.now;
+            if (waiting?.phase !== 'opening' || waiting.pending.call !== call.id) disturbedAt = world.now;
             if (last === undefined || manager.raft.role !== 'leader') return;
             const { at, agent, description, failure, route, relays } = last;
             const hasReason =
-              upsetAt > at - aftermath ||
-              !disturbances.isCalmSince(at - aftermath, [...route, host]) ||
+              disturbedAt > at - detectionTime ||
+              !disturbances.isCalmSince(at - detectionTime, [...route, host]) ||
               memoryOf(world, route[0])?.agent !== agent ||
               memoryOf(world, route[0])?.failure !== failure ||
               !equalData(description, call.description) ||

@@ -14,7 +14,7 @@ export const statusMatchesContainer: Invariant = {
   watch(assert) {
     /** Each task as it was when last checked. */
     const checked = new WeakMap<LocalTask, Task>();
-    /** The tasks that ended before their container was started. Only a user can start it then. */
+    /** The tasks that ended before their container was started. Only a user can start such a container. */
     const neverRan = new WeakSet<LocalTask>();
     return {
       node({ agent, images }, host, body) {
@@ -44,7 +44,7 @@ export const statusMatchesContainer: Invariant = {
 
 function stateViolation({ containers }: AgentState, { id, status, desiredState }: Task): string | undefined {
   const found = containers.get(id);
-  // A task follows only the first run of its container. Later ones are a user's.
+  // A task follows only the first run of its container. Any later run was started by a user.
   const container = found !== undefined && found.starts > 1 ? undefined : found;
   switch (status.state) {
     case TaskState.Starting:
@@ -88,7 +88,7 @@ function transitionViolation(
   return undefined;
 }
 
-/** A new state agrees with the node's images, and with the ID and exit code of the container. */
+/** Describes how a task's new state contradicts the node's images or the container; undefined if it does not. */
 function outcomeViolation(
   { containers }: AgentState,
   images: LocalImages,

@@ -20,16 +20,16 @@ import { hashStore, reader } from '../../store/store.ts';
 /** The running managers of one swarm, by host. */
 export type Managers = ReturnType<Swarm['managers']>;
 
-/** One swarm that has one leader. The machines of a world can form several. */
+/** A swarm with exactly one leader. The machines of a world can form several swarms. */
 export interface LedSwarm {
   readonly swarm: Swarm;
   readonly managers: Managers;
   readonly leader: ManagerState;
-  /** The leader's. */
+  /** The leader's store. */
   readonly state: Reader;
 }
 
-/** A way in which a swarm differs from its desired state, and what it concerns. */
+/** A way in which a swarm differs from its desired state, with the manager, node, task or service concerned. */
 export type Difference = { readonly text: string } & (
   | ({ readonly kind: 'leader' } & Pick<LedSwarm, 'swarm' | 'managers'>)
   | (LedSwarm &
@@ -43,7 +43,7 @@ export type Difference = { readonly text: string } & (
 );
 
 /**
- * The differences of the swarm under test.
+ * Yields each way in which the swarm has not converged yet.
  * @param ofWorkload finds the differences in the swarm's services, tasks and containers
  */
 export function* differencesOf(
@@ -70,7 +70,7 @@ export function* differencesOf(
     yield { kind: 'leader', swarm, managers: [], text: `no manager runs in the swarm of ${host}` };
 }
 
-/** A machine that belongs to the swarm, and that no running manager has as a node or has removed. */
+/** Finds a machine with an identity in this swarm that no running manager lists, either as a node or as removed. */
 function findUnmanaged(swarm: Swarm): string | undefined {
   const states = swarm.managers().map(([, { store }]) => reader(store));
   const isKnown = (id: string): boolean =>
@@ -84,7 +84,7 @@ function findUnmanaged(swarm: Swarm): string | undefined {
   })?.name;
 }
 
-/** Every member runs with the leader's state and member list, and no other machine runs a manager. */
+/** Yields a difference unless every Raft member runs with the leader's state and members, and no other manager runs. */
 function* ofManagers(led: LedSwarm): Generator<Difference> {
   const { swarm, managers, leader } = led;
   for (const member of leader.members.values()) {
@@ -150,7 +150,7 @@ function checkNode({ swarm, leader, state }: LedSwarm, node: Node): string | und
   return role === 'manager' && !isMember ? 'is a manager but not a Raft member' : undefined;
 }
 
-/** A demoted node can rejoin Raft, and then stops its manager (R-R134). */
+/** Whether a Raft member's node is a worker. A demoted node can rejoin Raft, and then stops its manager (R-R134). */
 function isWorker(state: Reader, { nodeId }: Member): boolean {
   return state.get('node', nodeId)?.role === 'worker';
 }

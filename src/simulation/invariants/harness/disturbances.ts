@@ -8,12 +8,14 @@ export class Disturbances {
   readonly #world: InvariantContext['world'];
   /** The faults of clocks, links, ports and disks that are not repaired yet. */
   #inEffect: readonly Fault[] = [];
-  /** The time of the last fault or repair, or until which a repaired fault may still hold something up. */
+  /**
+   * The time of the last fault or repair, plus the time for which a repaired fault may still delay messages or writes.
+   */
   #last: number;
 
   constructor(world: InvariantContext['world']) {
     this.#world = world;
-    // Watching may begin shortly after a fault, as in a world that was loaded or a cluster that was forced.
+    // The checks may start shortly after a fault, as in a loaded world or after `--force-new-cluster`.
     const latest = world.journal.findLast(({ input }) =>
       input.kind === 'fault' ? isFault(input.fault) : input.body.kind === 'node.stop-daemon',
     );

@@ -49,11 +49,11 @@ export interface RaftStateChange {
   readonly savedBefore: DurableState;
   /** The Raft message that it handled, if the event was one. */
   readonly message: RaftMessage | undefined;
-  /** The event was `lab timeout`. */
+  /** Whether the event was `lab timeout`, the command that forces a manager's election timeout. */
   readonly isForced?: boolean;
 }
 
-/** An entry that a manager is the first to commit, or the initial state of a history. */
+/** An entry that a manager is the first to commit, or the state from which a `History` (history.ts) starts. */
 interface Commit extends NewCommit {
   /** Virtual time, microseconds. */
   readonly at: number;
@@ -93,7 +93,7 @@ export interface Checks {
   readonly only?: EventFilter;
   /** A fault was applied to the machines or the network. */
   fault?(fault: Fault): void;
-  /** The periodic timers have new phases, so the last heartbeats count as sent at other times. */
+  /** The world has shifted all periodic timers by random offsets, so earlier heartbeat times no longer apply. */
   rephased?(managers: readonly ManagerState[]): void;
   /** A Raft message is about to be handled by this manager. */
   arriving?(message: RaftMessage, manager: ManagerState): void;
@@ -107,7 +107,7 @@ export interface Checks {
   forcedNewCluster?(before: RaftSummary, manager: ManagerState): void;
   committed?(commit: Commit): void;
   /** The Raft state of a manager has changed. */
-  manager?(sight: RaftStateChange): void;
+  manager?(change: RaftStateChange): void;
   /** A manager in the leader role has handled an event other than a tick or a heartbeat. */
   leaderEvent?(manager: ManagerState, host: string): void;
   /** A leadership has begun, or its dispatcher has opened sessions. */
@@ -154,7 +154,7 @@ export interface InvariantContext {
   >;
   readonly world: FaultWorld &
     Pick<SwarmWorld, 'now' | 'handled' | 'journal' | 'hostNames' | 'stateOf' | 'diskStateOf'>;
-  /** Reports that a check is switched off for a while, with a phrase that says which and when. */
+  /** Reports that a check is suspended. `text` says which check, and under what condition. */
   onUnchecked(text: string): void;
   /** What a manager would find on its disk if it crashed now; undefined for a manager that was never seen. */
   saved(raftId: number): DurableState | undefined;
@@ -162,7 +162,7 @@ export interface InvariantContext {
   running(raftId: number): ManagerState | undefined;
 }
 
-/** The memory of the node on a host; undefined if none runs there, or without a host. */
+/** The in-memory state of the node on a host; undefined if no node runs there, or if `host` is empty. */
 export function memoryOf(world: InvariantContext['world'], host = ''): NodeMemory | undefined {
   const state = host === '' ? undefined : world.stateOf(host);
   return state?.role === 'node' ? state : undefined;

@@ -31,7 +31,7 @@ const sampleEvery = 61;
 const suspendedChecks =
   'the invariants of sessions, replication, names, load balancers and delays while a clock, link, port or disk fault was in effect';
 
-/** Adds a sentence from `onUnchecked` to the list of a run, unless the list already has it. */
+/** Appends a text from `onUnchecked` to `known`, the list of a run's suspended checks, unless it is already there. */
 export function withUnchecked(known: string | undefined, text: string): string {
   if (known === undefined) return text;
   return known.includes(text) ? known : `${known}; ${text}`;
@@ -53,8 +53,8 @@ export function watchInvariants(
 }
 
 /**
- * Divides the managers of a swarm into its clusters, the oldest first. A manager that has forced a new cluster has
- * removed the others, which do not know it yet.
+ * Groups the managers of a swarm by Raft cluster, the oldest first. There are several only after `--force-new-cluster`:
+ * the forcing manager has removed the other managers, which do not know that yet.
  */
 function clustersAmong(managers: Managers, wasForced: boolean): readonly Managers[] {
   if (!wasForced) return managers.length === 0 ? [] : [managers];
@@ -74,7 +74,9 @@ class Watch implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
   readonly #invariants: readonly Invariant[];
   readonly #onUnchecked: (text: string) => void;
-  /** The Raft IDs of single managers that start a new history, because they were restored from a backup. */
+  /**
+   * The Raft IDs of sole managers that were restored from a backup. Each is checked as a new cluster when it starts.
+   */
   readonly #restored = new Set<number>();
   readonly #clusters: WatchedCluster[] = [];
   /** By swarm ID, its newest cluster. */
@@ -83,7 +85,9 @@ class Watch implements Watcher<SwarmTypes> {
   readonly #clusterOf = new RaftIdMap<WatchedCluster>();
   /** By host. */
   readonly #managers = new Map<string, WatchedManager>();
-  /** All lasting faults, including those from before watching began. Durations depend on them. */
+  /**
+   * All faults that changed a setting, such as a clock or a link, even before watching began. Durations depend on them.
+   */
   readonly #settings: Fault[] = [];
   /** The manager that is handling a Raft message. Half of all events are Raft messages. */
   #receiving: WatchedManager | undefined;
@@ -101,7 +105,7 @@ class Watch implements Watcher<SwarmTypes> {
     this.#invariants = invariants;
   }
 
-  /** Records the swarm's current state. Of its past, only the lasting faults are used. */
+  /** Starts watching the running managers, and reads the earlier faults that changed a setting from the journal. */
   begin(): void {
     for (const { input } of this.#swarm.world.journal) {
       if (input.kind === 'fault') this.#recordSetting(input.fault);
@@ -220,8 +224,9 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   /**
-   * A manager that is restored from a backup has lost entries and votes. That voids Raft's guarantees, unless no
-   * other manager remembers them.
+   * Handles the restore of a manager's files from a backup. The manager loses entries and votes, which voids Raft's
+   * guarantees, so the manager checks of its cluster stop. A manager that was always alone starts a new history
+   * instead.
    */
   #onRestore(host: string, files: DiskContent<SwarmTypes['record']>): void {
     for (const [, [first]] of files) {
@@ -333,8 +338,8 @@ class Watch implements Watcher<SwarmTypes> {
   }
 
   /**
-   * A new manager belongs to the cluster that made it a member. In a loaded world, the first manager may only
-   * now be starting from its disk.
+   * Returns the cluster of a manager that has started: the one that made it a member, or else the swarm's newest. In a
+   * loaded world, no manager may have run yet, and then a cluster is added.
    */
   #clusterFor(swarmId: string | undefined, manager: ManagerState): WatchedCluster {
     const { id, log } = manager.raft;

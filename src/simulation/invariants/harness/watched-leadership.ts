@@ -14,7 +14,7 @@ import { reader } from '../../store/store.ts';
 /** A transaction and the job that produced it. */
 export type Write = ReactorJob & {
   readonly actions: readonly StoreEvent[];
-  /** False for a job that needs several transactions: the state may have changed since it decided. */
+  /** Whether this transaction is the whole job. If not, the state may have changed since the job made its decision. */
   readonly isWholeJob: boolean;
 };
 
@@ -36,11 +36,11 @@ export interface LeadershipChecks {
   /** The leader has handled a call and sent these replies. */
   served?(call: ManagerCall, replies: readonly ManagerReply[]): void;
   /**
-   * On a tick with no pending writes, if records have changed since the last such tick. The first call lists
-   * all records.
+   * Called on a tick with no pending writes, if records have changed since the last such tick. The first call lists all
+   * records.
    */
   settled?(changed: ChangedIds): void;
-  /** On every tick with no pending writes. */
+  /** Called on every tick with no pending writes. */
   idle?(): void;
   /** The manager is still running but has lost leadership. It sent `replies`, and `write` was in flight. */
   ended?(replies: readonly ManagerReply[], write: Write | undefined): void;
@@ -76,7 +76,7 @@ export class WatchedLeadership {
   readonly state: Reader;
   /** Whether the leadership began after watching did, so that all its writes are known. */
   readonly fullyObserved: boolean;
-  /** Until when the leader's clock was wrong or its machine paused; undefined if never in this leadership. */
+  /** When the leader's last clock fault or pause ended: Infinity while it lasts, and undefined if there was none. */
   #unsteadyUntil: number | undefined;
   readonly #world: Pick<SwarmWorld, 'now' | 'hostOf' | 'races'>;
   readonly #checks: { readonly [Name in keyof LeadershipChecks]-?: NonNullable<LeadershipChecks[Name]>[] };
@@ -120,7 +120,7 @@ export class WatchedLeadership {
     this.#readInFlightWrite();
   }
 
-  /** Whether an update of the service has taken the harmful side of a race at a virtual time, or later. */
+  /** Whether an update of the service has taken the harmful side of `race` at or after the virtual time `since`. */
   wasHarmed(race: ServiceRace, service: string, since: number): boolean {
     return (this.#world.races.lastHarm(race, service)?.at ?? -1) >= since;
   }
@@ -136,8 +136,8 @@ export class WatchedLeadership {
   }
 
   /**
-   * Whether the leader's clock has kept pace with virtual time, and its timers have fired on time, from `since`
-   * on. A duration is checked only then.
+   * Whether the leader's clock has kept pace with virtual time, and its timers have fired on time, from `since` on.
+   * Invariants check a duration only if this is true.
    */
   isSteadySince(since: number): boolean {
     return this.#unsteadyUntil === undefined || this.#unsteadyUntil < since;
