@@ -1,4 +1,4 @@
-// The harm that a fault does to a service. Every command uses these words.
+// Classifies the harm that a fault does to a service. The reports of all commands use the same names for the classes.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { isUnusable, meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
@@ -13,7 +13,7 @@ export function worstHarm(some: readonly (Harm | undefined)[]): Harm | undefined
   return harms.find((harm) => some.includes(harm));
 }
 
-/** What becomes of a service that is down now, if the faults stay in force. */
+/** Predicts the harm to a service that is down now, assuming that no fault is repaired. */
 export function outageHarm(swarm: Swarm, service: string): Harm {
   if (awaitedMachines(swarm, service).length > 0) return 'waits for its machine';
   const state = swarm.state();
@@ -30,7 +30,7 @@ export function outageHarm(swarm: Swarm, service: string): Harm {
 /** A service with this many failed tasks in its history is in a restart loop. */
 const restartLoop = 3;
 
-/** The machines that the constraints of a service allow, if all of them are away. Otherwise empty. */
+/** The machines that a service's constraints allow, if all of them are off, down or drained. Otherwise empty. */
 export function awaitedMachines(swarm: Swarm, service: string): readonly string[] {
   const state = swarm.state();
   const constraints = state?.findByName('service', service)?.spec.task.placement.constraints ?? [];

@@ -1,5 +1,5 @@
-// Notices the faults that reach a world, whoever causes them. A fault that changes nothing, such as the crash of a
-// machine that is off, is no hit, and neither is a repair.
+// Reports *hits*: the faults that take effect in a world, whether a test injects them or a script causes them. A fault
+// that changes nothing, such as the crash of a machine that is off, is not a hit, and neither is a repair.
 
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -9,14 +9,13 @@ import type { Intervention } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { watchCommits } from './events/change-feed.ts';
 
-/** Those of the world's own faults, and of the faults that enter it as commands or configuration. */
+/** The kinds of the faults that the world applies itself, and of those that are commands or configuration changes. */
 export const hitKinds = [...countKeys, 'drain', 'container', 'registry'] as const;
 
 /**
- * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `shutdown` is the
- * orderly end of a machine or an engine, `link` a slow or lossy link, `port` a closed port, `disk` a slow or
- * wiped disk, `container` a container that is killed, stopped or hung, and `registry` an outage of the
- * registry.
+ * `crash` includes the random fault `restart`, which is a crash that is repaired at once. `shutdown` is the orderly
+ * stop of a machine or an engine, `link` a slow or lossy link, `port` a closed port, `disk` a slow or wiped disk,
+ * `container` a container that is killed, stopped or hung, and `registry` an outage of the registry.
  */
 export type HitKind = (typeof hitKinds)[number];
 

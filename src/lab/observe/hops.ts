@@ -1,4 +1,4 @@
-// The hop at which a request broke.
+// Describes the hop at which a request failed. A hop is one step on its route, such as from a proxy to a backend.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hostsOfNeed } from '../../simulation/model/images/needs.ts';
@@ -26,7 +26,10 @@ export function hopText({ from, service, problem }: Hop): string {
   }
 }
 
-/** The service to blame. A proxy that has dropped the route of a service without tasks is not. */
+/**
+ * Returns the service to blame for a failed request. If a proxy had no route, the blame goes to a service behind the
+ * proxy, preferably one without a started container, because a proxy drops the route of such a service.
+ */
 export function brokenService(
   hop: Hop | undefined,
   entrance: Entrance | undefined,

@@ -1,4 +1,5 @@
-// The races that nodes have run in joining overlays, which no docker command shows.
+// Lists the gossip races that can delay a node when it joins an overlay network (see
+// simulation/agent/network/bulk-sync.ts). No docker command shows them.
 
 import { delayOf } from '../../simulation/agent/network/bulk-sync.ts';
 import type { JoinRace } from '../../simulation/agent/network/state.ts';
@@ -8,11 +9,11 @@ import { readClock } from '../../simulation/sim/clock.ts';
 export interface NodeJoinRace extends JoinRace {
   readonly host: string;
   readonly networkId: string;
-  /** When its join ends, in virtual time. */
+  /** The virtual time at which the node has finished joining the overlay. */
   readonly endsAt: number;
 }
 
-/** The latest race of each running engine on each overlay, if it began at a virtual time or later. */
+/** The latest race of each running engine on each overlay, unless it began before the virtual time `since`. */
 export function joinRacesSince(swarm: Swarm, since: number): readonly NodeJoinRace[] {
   const { world } = swarm;
   return swarm.machines.flatMap(({ name: host }) => {

@@ -1,4 +1,5 @@
-// A counter for observers of the managers: of who runs, who leads, and what their store holds.
+// Counts the changes to which managers run, which one leads, and what their stores hold. Code that reads the managers
+// compares the count to find out whether it has to read them again.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
@@ -28,13 +29,13 @@ export class ManagerChanges {
     });
   }
 
-  /** Do not read it while an event is being handled. */
+  /** Increases with each change. Do not read it while an event is being handled. */
   get version(): number {
     if (this.#isStale) this.#refresh();
     return this.#swarm.changes + this.#startsAndStops;
   }
 
-  /** A daemon that shuts down stops its manager, and Raft steps down, before the swarm notes any change. */
+  /** Counts what `swarm.changes` shows only later: a manager that stops with its daemon, or a leader stepping down. */
   #refresh(): void {
     const managers = this.#swarm.managers().length;
     const leader = this.#swarm.leader();
@@ -45,7 +46,7 @@ export class ManagerChanges {
   }
 }
 
-/** The most frequent events of gossip and requests, in which no manager takes part. */
+/** Whether an event is one of the frequent gossip and request events, in which no manager takes part. */
 function isDataPlane(body: SimEvent<SwarmTypes>['body']): boolean {
   switch (body.kind) {
     case 'agent.network':

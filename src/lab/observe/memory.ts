@@ -1,4 +1,5 @@
-// The containers that the kernel has killed for their stated memory. Their tasks report only the exit code.
+// Finds the containers that the kernel has killed because of the memory use that a test has declared for their
+// programs. Their tasks report only the exit code, and not this reason.
 
 import { ownerOf } from '../../simulation/agent/container.ts';
 import { exceedsMemoryLimit } from '../../simulation/agent/memory.ts';
@@ -9,11 +10,11 @@ export interface MemoryKill {
   /** The name of the service, or of a standalone container. */
   readonly owner: string;
   readonly machine: string;
-  /** Otherwise the machine was full. */
+  /** True if the container exceeded its own memory limit, and false if the machine ran out of memory. */
   readonly isAtLimit: boolean;
 }
 
-/** Those since a virtual time whose containers still exist. */
+/** Returns the kills since the virtual time `since`, except those of containers that have been removed. */
 export function memoryKillsSince(swarm: Swarm, since: number): readonly MemoryKill[] {
   const { world } = swarm;
   return swarm.machines.flatMap(({ name: machine }) => {

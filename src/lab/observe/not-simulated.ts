@@ -1,5 +1,5 @@
-// The one list of what a run was asked for and did not simulate. Entries come from three sides: the notes of the
-// world, the engines' responses, and the programs of a machine.
+// Collects everything that a run needed and swarmlab does not simulate, so that reports can list it. Such an *omission*
+// comes from a note of the simulation, a response of the Engine API, or a program in a machine's shell.
 
 import { argvOf, type Container } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -13,12 +13,12 @@ import type { Place } from '../bash/status-causes.ts';
 import { type Commit, watchCommits } from './events/change-feed.ts';
 import { SimplificationWatcher } from './simplifications/watch.ts';
 
-/** A loop can ask for any number of different things, in any number of places. */
+/** The list is limited, because a loop can cause any number of different omissions, in any number of places. */
 const maxEntries = 200;
 const maxLocations = 10;
 
 export class NotSimulatedList {
-  /** What a command was last asked for: another object each time, also if the list has it already. */
+  /** The latest omission of a command. Each occurrence is a new object, even if the list already has that omission. */
   latestCommand: Omission | undefined;
   readonly #entries = new Map<string, NotSimulatedEntry>();
   readonly #listeners = new Set<(entry: NotSimulatedEntry) => void>();
@@ -29,12 +29,12 @@ export class NotSimulatedList {
     return [...this.#entries.values()];
   }
 
-  /** The member of an outcome, which is absent if the list is empty. */
+  /** The field `notSimulated`, to spread into the result of a run. The field is absent if the list is empty. */
   get member(): { readonly notSimulated?: readonly NotSimulatedEntry[] } {
     return this.#entries.size === 0 ? {} : { notSimulated: this.entries };
   }
 
-  /** An entry that the list has already only adds its locations. */
+  /** Adds an entry. If the list already has one with the same `what`, merges the new locations into that entry. */
   add(entry: NotSimulatedEntry): void {
     const known = this.#entries.get(entry.what);
     if (known === undefined && this.#entries.size >= maxEntries) return;
@@ -47,7 +47,7 @@ export class NotSimulatedList {
     if (known === undefined) for (const listener of this.#listeners) listener(entry);
   }
 
-  /** Adds what a command was asked for. @param place the line of the script */
+  /** Adds the omission of a command. @param place the line of the script */
   addCommand(omission: Omission, place?: Place): void {
     this.latestCommand = { ...omission };
     const locations = place && [`${place.file}: line ${place.line}`];
@@ -61,8 +61,8 @@ export class NotSimulatedList {
   }
 
   /**
-   * @param original the list of the world that `swarm` is a copy of. Its entries, and what may lead to one,
-   * carry over
+   * Starts to collect the omissions of a swarm.
+   * @param original if `swarm` is a copy, the list of the original world, whose entries and watcher state are copied
    */
   watch(swarm: Swarm, original?: NotSimulatedList): void {
     for (const entry of original?.entries ?? []) this.add(entry);
@@ -83,7 +83,7 @@ export class NotSimulatedList {
     });
   }
 
-  /** The engine, with what its responses leave out added to the list. */
+  /** Wraps an engine, so that the omissions in its responses are added to the list. */
   watching(engine: Endpoint): Endpoint {
     return onOmission(engine, (omission, { method, target }, { status }) => {
       const path = target.replace(/^\/v[\d.]+|\?.*/gs, '').replace(/\b[0-9a-f]{64}\b/, 'ID');
@@ -97,7 +97,7 @@ export class NotSimulatedList {
   }
 }
 
-/** The engine, with a listener for the responses that leave something out. */
+/** Wraps an engine, so that `listener` is called for each response that has an omission. */
 export function onOmission(
   engine: Endpoint,
   listener: (omission: Omission, request: Request, response: Response) => void,
@@ -149,7 +149,7 @@ function describe(flags: string, image = 'IMAGE'): string {
   return `say what it does with \`lab image ${image} ${flags}\``;
 }
 
-/** The tasks of jobs that have begun to run a program which only the default profile stands for. */
+/** Returns an entry for each running job task in a commit that will never end, as its program is not simulated. */
 function endlessJobs(swarm: Swarm, { events }: Commit): readonly NotSimulatedEntry[] {
   const jobs: NotSimulatedEntry[] = [];
   for (const event of events) {
@@ -170,7 +170,7 @@ function endlessJobs(swarm: Swarm, { events }: Commit): readonly NotSimulatedEnt
   return jobs;
 }
 
-/** A well-known server does not end on a real machine either. */
+/** Whether a container runs forever only for lack of a simulated program. A well-known server never ends anyway. */
 function neverEnds(container: Container): boolean {
   const { phase, behaviour, commands, image } = container;
   const isServer = serverOf(image) !== undefined && argvOf(container).length === 0;

@@ -1,5 +1,6 @@
-// The reboots, engine restarts, stops and elections that a wait has to sit out. The managers notice them late or
-// never, so by their records a node is ready, and a service has converged, while its machine is going down.
+// Finds the reboots, engine restarts, container stops, reconnections and elections that are still in progress. Commands
+// that wait for a condition, such as `lab.untilConverged`, keep waiting until these are over. The managers notice them
+// late or never, so their records can show a ready node and a converged service while the machine is going down.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
@@ -12,15 +13,15 @@ import { areAllConverged, ConvergenceCache, isConverged, shouldRun } from './con
 import { runsOn } from './running.ts';
 import { electionEnd, pendingElection, strayManager } from './stable-leader.ts';
 
-/** Says which restart is still in progress; undefined if none is. Call it after every event of one wait. */
+/** Describes what is still in progress; undefined if nothing is. Create one per wait, and call it after each event. */
 export type PendingRestart = () => string | undefined;
 
 export const noRestart: PendingRestart = () => undefined;
 
-/** For a wait until a node has this state. */
+/** Returns the check for a wait until a node has the state `wanted`. Only a wait for `ready` is prolonged. */
 export function restartOfNode(swarm: Swarm, machine: string, wanted: NodeState): PendingRestart {
   if (wanted !== 'ready') return noRestart;
-  // The record of a node that is down changes only when it is back.
+  // No check is needed if the node is marked down, because its record changes only when it is really back.
   const nodes = nodesOn(swarm, machine);
   if (nodes.length > 0 && nodes.every(({ status }) => status.state === 'down')) return noRestart;
   const isBooting = () => !swarm.world.isUp(machine) && swarm.hasScheduledInputs;
@@ -31,8 +32,8 @@ export function restartOfNode(swarm: Swarm, machine: string, wanted: NodeState):
 }
 
 /**
- * For a wait until a service has converged.
- * @param service default: all, which every machine concerns
+ * Returns the check for a wait until a service has converged.
+ * @param service undefined for all services, in which case a restart of any machine counts
  * @param isFinal as for `unrestUnder`
  */
 export function restartUnder(
@@ -54,12 +55,13 @@ export function restartUnder(
   return () => restart() ?? stop() ?? reconnection() ?? unrest();
 }
 
-/** A node that can reach the leader, and has not reconnected after this time, is kept out by something else. */
+/** The longest wait for a node to reconnect. If it needs longer although it reaches the leader, it is blocked. */
 const reconnectTime = 2 * minute;
 
 /**
- * For a wait whose condition is true by the managers' records, which an election or a broken connection can outdate.
- * @param tasksInQuestion undefined while the condition is false, which saves the look at managers and machines
+ * Returns a check for a pending election, and for a manager or node that has yet to reconnect. Either can mean that a
+ * condition is true only because the managers' records are out of date.
+ * @param tasksInQuestion the tasks whose nodes are checked. While it returns undefined, nothing at all is checked
  * @param isFinal whether no background job or schedule can repair a fault before the wait times out
  */
 export function unrestUnder(
@@ -86,11 +88,14 @@ export function unrestUnder(
     return machine && `${machine} has yet to reconnect`;
   };
   const atLastChange = cachedUntilChange(swarm, unrest);
-  // A connection can recover without a change.
+  // Check a cached problem again, because a connection can recover without a change that invalidates the cache.
   return () => atLastChange() && unrest();
 }
 
-/** If it reconnects too late, the leader marks it down and replaces its tasks. */
+/**
+ * Finds a machine that should run one of these tasks, and has lost its session but can reconnect. If it reconnects too
+ * late, the leader marks it down and replaces its tasks.
+ */
 function machineWithoutSession(swarm: Swarm, tasks: readonly Task[]): string | undefined {
   const [state, leader] = [swarm.state(), swarm.leader()];
   if (state === undefined || leader === undefined) return undefined;
@@ -103,8 +108,8 @@ function machineWithoutSession(swarm: Swarm, tasks: readonly Task[]): string | u
 }
 
 /**
- * For a wait after a repair, while the node is still marked down. Once it has reconnected, it stops the containers
- * whose tasks have been replaced, and gets the tasks of global services.
+ * Returns a check for a repaired node that is not marked ready yet, and whose return will change a service. Once it has
+ * reconnected, it stops the containers whose tasks have been replaced, and gets the tasks of global services.
  */
 export function reconnectionUnder(swarm: Swarm, service: string | undefined): PendingRestart {
   const { world } = swarm;
@@ -117,7 +122,7 @@ export function reconnectionUnder(swarm: Swarm, service: string | undefined): Pe
     const isConcerned = (name: string): boolean => (service ?? name) === name;
     const isReplaced = (task: Task, machine: string): boolean =>
       isConcerned(task.serviceAnnotations.name) && !shouldRun(task) && runsOn(world, machine, task.id);
-    // Most changes concern tasks, and must not cost a look at thousands of nodes.
+    // Filter the nodes again only if one has changed: most changes concern tasks, and there may be thousands of nodes.
     if (nodes !== state.list('node')) {
       nodes = state.list('node');
       absent = nodes.filter(({ status }) => status.state !== 'ready');
@@ -137,7 +142,7 @@ export function reconnectionUnder(swarm: Swarm, service: string | undefined): Pe
   return () => (world.now < deadline ? reconnection() : undefined);
 }
 
-/** A machine that has left the swarm, or has lost its disk, is no longer this node. */
+/** Whether a machine reaches the leader as the node `nodeId`. False once it has left the swarm or lost its disk. */
 export function canReconnect(swarm: Swarm, machine: string, nodeId: string, leader: string): boolean {
   const { world } = swarm;
   if (swarm.memoryOf(machine)?.identity?.nodeId !== nodeId || world.isPaused(machine)) return false;
@@ -145,8 +150,8 @@ export function canReconnect(swarm: Swarm, machine: string, nodeId: string, lead
 }
 
 /**
- * Whether its node has lost a label, and the leader has yet to reject it (R-O117). A changed service is the
- * updater's.
+ * Whether a task's node no longer meets its constraints, and the leader has yet to reject the task (R-O117). False if
+ * the node meets the constraints of the service's current spec, because the updater then handles the task.
  */
 function isBeingEvicted(swarm: Swarm, task: Task): boolean {
   if (task.spec.placement.constraints.length === 0) return false;
@@ -157,7 +162,7 @@ function isBeingEvicted(swarm: Swarm, task: Task): boolean {
   return swarm.leader() !== undefined && !isAllowed(task.spec) && !isAllowed(service.spec.task);
 }
 
-/** Undefined before the convergence, so that a large deployment is not scanned after every change. */
+/** The tasks of a service, or of all services. Undefined until they converge, to spare a scan after every change. */
 function convergedTasks(
   swarm: Swarm,
   name: string | undefined,
@@ -172,7 +177,10 @@ function convergedTasks(
     : undefined;
 }
 
-/** As after a scale-down or a drain. A machine that is out of the leader's reach may never get the order. */
+/**
+ * Whether a task should stop but its container still runs, as after a scale-down or a drain. False without a leader or
+ * if the node is not ready, because the node may then never get the order.
+ */
 export function isBeingStopped(swarm: Swarm, { id, nodeId, desiredState, status }: Task): boolean {
   if (desiredState < TaskState.Shutdown || status.state !== TaskState.Running) return false;
   const node = swarm.state()?.get('node', nodeId);
@@ -180,7 +188,7 @@ export function isBeingStopped(swarm: Swarm, { id, nodeId, desiredState, status 
   return swarm.leader() !== undefined && runsOn(swarm.world, node.description.hostname, id);
 }
 
-/** For a wait on the tasks that the managers list as running. @param only default: all machines */
+/** Returns the check for a wait on the tasks that the managers list as running. @param only default: all machines */
 export function restartOfTasks(swarm: Swarm, service: string, only: string | undefined): PendingRestart {
   const isListed = (task: Task): boolean =>
     task.serviceAnnotations.name === service && task.status.state === TaskState.Running && shouldRun(task);
@@ -202,7 +210,7 @@ function restartWhere(swarm: Swarm, isConcerned: (machine: string) => boolean): 
   const away = new Set<string>();
   let inputs = -1;
   return () => {
-    // Only an input begins a shutdown, so most events need no look at every machine.
+    // Scan the machines only after a command or a fault, which the journal lists, as nothing else starts a shutdown.
     const { journal, now } = swarm.world;
     if (journal.length !== inputs || journal.at(-1)?.at === now)
       for (const { name } of swarm.machines) if (isGoingDown(swarm, name)) away.add(name);
@@ -225,7 +233,7 @@ function restartText(machine: string): string {
   return `the engine of ${machine} is still stopping or starting`;
 }
 
-/** Whether its engine is stopping, or has stopped and will start by itself. A frozen machine does neither. */
+/** Whether a machine's engine is stopping, or has stopped and will start by itself. False for a frozen machine. */
 function isGoingDown(swarm: Swarm, machine: string): boolean {
   if (swarm.world.isPaused(machine)) return false;
   return swarm.memoryOf(machine)?.shutdown !== undefined || swarm.world.willRestart(machine);
@@ -240,7 +248,7 @@ function nodesOn(swarm: Swarm, machine: string): readonly Node[] {
   return (swarm.state()?.list('node') ?? []).filter(({ description }) => description?.hostname === machine);
 }
 
-/** A global service returns to a machine. Any other has left it once its tasks are replaced. */
+/** Whether a service should have a task on a machine: it is global and allowed there, or has a current task there. */
 function shouldRunOn(swarm: Swarm, name: string, machine: string): boolean {
   const state = swarm.state();
   const service = state?.findByName('service', name);

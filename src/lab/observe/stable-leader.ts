@@ -9,8 +9,8 @@ import { countReachedMembers, hasPendingRole, reachedMembers, whyNoQuorum } from
 import { isImpaired } from './impairment.ts';
 
 /**
- * The leader, if it has a quorum and knows the state of every node, every manager in its reach follows it, and none
- * is joining, leaving or restarting.
+ * The leader, if it has a quorum and knows the state of every node, every manager that it reaches follows it, and no
+ * manager is joining, leaving or restarting. Otherwise undefined.
  */
 export function stableLeader(swarm: Swarm): string | undefined {
   const name = swarm.leader();
@@ -40,8 +40,8 @@ export function stableLeader(swarm: Swarm): string | undefined {
 }
 
 /**
- * Why no leader acts yet. Undefined if one does, and also if no majority of the managers is in touch, because waiting
- * then brings no leader.
+ * Says why no leader acts yet. Undefined if a leader acts, and also if no manager reaches a majority, because waiting
+ * cannot bring a leader then.
  */
 export function pendingElection(swarm: Swarm): string | undefined {
   const noQuorum = whyNoQuorum(swarm);
@@ -60,7 +60,8 @@ const longestElection = hour;
 
 /**
  * The virtual time by which a pending election will have ended, if nothing intervenes; Infinity if never. Packet loss,
- * latency, a slow disk or a wrong clock can prevent a leader or merely delay it, so a copy of the world has to show which.
+ * latency, a slow disk or a wrong clock can prevent a leader or merely delay it. With such a fault, the function runs a
+ * copy of the world to find out.
  */
 export function electionEnd(swarm: Swarm): number {
   const horizon = swarm.world.now + longestElection;
@@ -77,7 +78,10 @@ export function electionEnd(swarm: Swarm): number {
   return Number.POSITIVE_INFINITY;
 }
 
-/** A manager in the leader's reach that does not hear it. It raises its term, and then deposes the leader. */
+/**
+ * Finds a manager that the leader could reach, but that has a later term or no connection to the leader yet. Such a
+ * manager raises its term, and then deposes the leader.
+ */
 export function strayManager(swarm: Swarm): string | undefined {
   const name = swarm.leader();
   const leader = name === undefined ? undefined : swarm.managerOf(name);

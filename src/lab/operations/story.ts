@@ -1,5 +1,5 @@
-// The whole story of a session. A quiet run records only the lines of its workload, such as commands and assertions. A
-// replay then supplies the lines of the world's events.
+// Returns the story (the readable event log) of a session. A session without `hasStory` records only the lines of its
+// script, such as commands and assertions. The lines of the world's events are then produced by replaying the run.
 
 import { replay } from '../explain/replay.ts';
 import { Story, type StoryLine } from '../observe/story/story.ts';
@@ -10,12 +10,12 @@ export function storyOf({ swarm, story: recorded, hasStory }: Session): readonly
   if (hasStory) return recorded;
   const lines: StoryLine[] = [];
   let next = 0;
-  // A world that was copied or loaded from a session with a story has the lines of its earlier events already.
+  // Skip duplicates: a world that was copied or loaded from a session with a story already has its earlier lines.
   const known = new Set(recorded.map(keyOf));
   const story = new Story((line) => {
     if (line === recorded[next] || !known.has(keyOf(line))) lines.push(line);
   });
-  /** Adds the recorded lines that came before an event. */
+  /** Adds the recorded lines that came before the event at `time`, which follows `handled` earlier events. */
   const addRecorded = (time: number, handled: number): void => {
     for (let line = recorded[next]; line !== undefined; line = recorded[++next]) {
       if (line.at >= time && (storyPositions.get(line) ?? handled) >= handled) return;

@@ -1,4 +1,6 @@
-// The assertions of a workload. Each sees one moment, so it shows something about faults only if one came before it.
+// Records the assertions of a workload (a test's script or scenario). An assertion checks one moment, so it says
+// something about faults only if a fault came before it. Assertions before the command `lab faults begin` are *early*,
+// and those after it are *late*.
 
 import type { Condition } from './conditions/condition.ts';
 import { serviceDependencies, servicesBehind } from './dependencies.ts';
@@ -15,25 +17,25 @@ export interface Assertion {
 export interface Read extends Assertion {
   /** Virtual time, microseconds. */
   readonly at: number;
-  /** The length of the journal then. */
+  /** The length of the world's journal (its list of inputs) at the time of the query. */
   readonly position: number;
 }
 
-/** As plain data. */
+/** The state of an `AssertionLog`, as plain data. */
 export interface AssertionLogState {
-  /** Those that held before `lab faults begin`, by their text. */
+  /** The early assertions that held, by their text. */
   readonly early: Map<string, Assertion>;
-  /** The services of the later ones, each with whether a fault had hit it before one of them. */
+  /** The services that late assertions checked, each with whether a fault had hit it before such an assertion. */
   readonly exposed: Map<string, boolean>;
-  /** Those of a scenario that have failed, and not held since. */
+  /** The names of a scenario's assertions that have failed, and have not held since. */
   readonly unmet: Set<string>;
   /** For each service, how often a dead task was read as running (api/task-reads.ts). */
   readonly unqualifiedReads: Map<string, number>;
-  /** What they and the workload's own faults leave out, by its text. */
+  /** The caveats about the assertions and about the workload's own faults, by their text. */
   readonly caveats: Map<string, PropertyCaveat>;
 }
 
-/** A loop can make any number of different assertions. */
+/** The maximum number of early assertions that are kept. A loop can make any number of different ones. */
 const maxEarly = 100;
 
 export class AssertionLog {
@@ -49,9 +51,9 @@ export class AssertionLog {
   #spared: ReadonlySet<string> | undefined;
   /** Called for each assertion that holds after `lab faults begin`. */
   onLateAssertion: (assertion: Assertion) => void = () => {};
-  /** Called for each single request to a host after that line. The workload may check its reply. */
+  /** Called for each single request to a host after `lab faults begin`. The workload may check its reply. */
   onLateRequest: (host: string) => void = () => {};
-  /** The last one before faults began. */
+  /** The last query before faults began. */
   lastRead: Read | undefined;
 
   constructor(host: PropertyHost) {
@@ -62,12 +64,12 @@ export class AssertionLog {
     });
   }
 
-  /** Those that were not meant for a setup, as `lab faults begin` after them would show. */
+  /** The early assertions. Empty once `lab faults begin` has run, because they then only checked the test's setup. */
   get early(): readonly Assertion[] {
     return this.#host.faults.isRequested ? [] : [...this.state.early.values()];
   }
 
-  /** Call it for each one that holds. */
+  /** Records an assertion that has held. */
   add(assertion: Assertion): void {
     const { swarm, faults } = this.#host;
     const { early, exposed } = this.state;
@@ -93,8 +95,8 @@ export class AssertionLog {
   }
 
   /**
-   * Reads where the services run, which a fault may hide.
-   * @returns the function to call with the hosts that an injected fault has hit
+   * Reads where the services run. Call it before an injected fault, which may make that unreadable.
+   * @returns the function to call with the hosts that the fault has hit
    */
   beforeFault(): (hosts: readonly string[]) => void {
     const { swarm, faults } = this.#host;
@@ -102,7 +104,7 @@ export class AssertionLog {
     const placed = serviceDependencies(swarm);
     const machines = swarm.machines.map(({ name }) => name);
     return (hit) => {
-      // Any service may need the registry.
+      // A fault outside the swarm's machines spares no service, because any service may need the registry.
       const isOutside = hit.some((host) => !machines.includes(host));
       const spared = placed.flatMap(({ service = '', hosts }) =>
         isOutside || hosts.some((host) => hit.includes(host)) ? [] : service,

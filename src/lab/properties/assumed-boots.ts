@@ -1,4 +1,5 @@
-// Machines boot in 10 s or in 5 minutes. A verdict says so if it rests on the time that swarmlab has assumed.
+// Finds the verdicts that depend on the default boot time, so that reports can say so. A real machine may boot in 10 s
+// or in 5 minutes, and swarmlab assumes `bootTime` unless the user has set one.
 
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
@@ -7,7 +8,7 @@ import type { Outage } from '../observe/outages/recorder.ts';
 
 export const assumedTime = `a boot time of ${formatDuration(bootTime)}`;
 
-/** Whether one of the outages of a property has lasted through the end of a reboot whose length is assumed. */
+/** Whether one of the finished outages lasted through the end of a reboot with the default boot time. */
 export function restsOnBootTime(world: SwarmWorld, outages: readonly Outage[]): boolean {
   return rebootsIn(world).some(
     ({ at, host }) =>
@@ -21,7 +22,9 @@ interface Reboot {
   readonly host: string;
 }
 
-/** A journal has two entries for each request, so all properties share one search of it. */
+/**
+ * The reboots found so far in each world's journal of inputs. Cached, because every request makes the journal longer.
+ */
 const searches = new WeakMap<SwarmWorld, { readonly reboots: Reboot[]; searched: number }>();
 
 function rebootsIn(world: SwarmWorld): readonly Reboot[] {
@@ -35,7 +38,7 @@ function rebootsIn(world: SwarmWorld): readonly Reboot[] {
   return search.reboots;
 }
 
-/** A clause for a violation that comes while a machine boots. */
+/** Returns a clause for the message of a violation, if a machine is rebooting with the default boot time. */
 export function stillBooting(world: SwarmWorld): string | undefined {
   const host = world
     .hostNames()

@@ -1,10 +1,11 @@
-// What a property demands of the number of containers, whichever operator and comparison it is written with.
+// Derives the lower and upper bound that a property sets on the number of containers, from its operator and condition.
+// For example, `always web.running >= 2` and `never web.running < 2` both need at least 2.
 
 import type { ConditionOf } from './conditions/condition.ts';
 import type { PropertyResult } from './result.ts';
 
 export interface Bounds {
-  /** The fewest containers with which it is met; 0 if it needs none. */
+  /** The fewest containers with which the property is met; 0 if it needs none. */
   readonly atLeast: number;
   readonly hasUpperBound: boolean;
 }
@@ -13,7 +14,7 @@ const unbounded: Bounds = { atLeast: 0, hasUpperBound: false };
 const needsOne: Bounds = { atLeast: 1, hasUpperBound: false };
 const upperOnly: Bounds = { atLeast: 0, hasUpperBound: true };
 
-/** A condition in TypeScript may have both bounds. */
+/** A condition written in TypeScript cannot be analysed, so it gets a lower bound of 1 and an upper bound. */
 export function boundsOf({ operator, condition }: Pick<PropertyResult, 'operator' | 'condition'>): Bounds {
   const isNegated = operator === 'never';
   switch (condition?.kind) {

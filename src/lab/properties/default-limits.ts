@@ -1,4 +1,4 @@
-// The limits of default properties, from Docker's timers. All are in microseconds.
+// The default time limits of properties, which are derived from Docker's timers. All are in microseconds.
 
 import { type MachineShape, slowestTicks } from '../../simulation/cluster/shape.ts';
 import { maxReconnectDelay } from '../../simulation/manager/connection.ts';
@@ -9,35 +9,36 @@ import { defaultTicks } from '../../simulation/model/raft-ticks.ts';
 /** A new leader waits twice as long for a node to register as for a heartbeat. */
 const registrationGrace = 2 * detectionLimit(defaultClusterSpec.dispatcherHeartbeat);
 
-/** A slower election tick than Docker's default raises the limits. A faster one does not lower them. */
+/** The longest election timeout: twice the slowest election tick, but no less than with Docker's default tick. */
 function electionRound(machines: readonly MachineShape[]): number {
   return 2 * slowestTicks(machines).electionTick * second;
 }
 
-/** After the loss of a leader. A split vote costs a round. */
+/** The limit for electing a leader after the loss of one. It allows three rounds, because each split vote costs one. */
 export function electionLimit(machines: readonly MachineShape[]): number {
   return wholeMinutes(3 * electionRound(machines));
 }
 
 /**
- * After a manager has come back from a network fault. It disrupts the others until TCP has reconnected it. Then each
- * candidate with an outdated log costs a round, and among five managers most may have one.
+ * The limit for regaining a quorum after a manager's network fault is repaired. That manager disrupts the others until
+ * TCP has reconnected it. Then each candidate with an outdated log costs a round, and most of five managers may have
+ * one.
  */
 export function quorumLimit(machines: readonly MachineShape[]): number {
   return wholeMinutes(maxReconnectDelay + 6 * electionRound(machines));
 }
 
-/** For a task that is lost together with the leader. */
+/** The limit for replacing a task that is lost together with the leader. */
 export function replacementLimit(machines: readonly MachineShape[]): number {
   return wholeMinutes(electionLimit(machines) + registrationGrace + defaultRestartDelay);
 }
 
-/** Until the leader marks a silent node down: three heartbeats, each with up to 0.5 s of jitter. */
+/** The longest time until the leader marks a silent node down: three heartbeats, each with up to 0.5 s of jitter. */
 export function detectionLimit(heartbeat: number): number {
   return 3 * (heartbeat + second / 2);
 }
 
-/** The same for the leader itself, without a split vote. */
+/** The longest time until a lost leader's own node is marked down, if the election has no split vote. */
 export function leaderDetectionLimit(heartbeat: number, machines: readonly MachineShape[]): number {
   const ticks = machines.map(({ ticks = defaultTicks }) => ticks.electionTick);
   return 2 * Math.max(...ticks) * second + 2 * detectionLimit(heartbeat);

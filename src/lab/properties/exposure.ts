@@ -1,5 +1,7 @@
-// What the faults of a run mean for its properties: which of them they expose, which obligations they meet, and
-// whose start-up they end.
+// Tracks how the faults of a run affect its properties. A fault *exposes* a property if it hits a machine that the
+// property depends on. It may also meet an *obligation*, a fault that the property must be tested with
+// (obligations.ts). And it may end the property's start-up period, in which its time limit does not apply yet
+// (startups.ts).
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
@@ -14,21 +16,21 @@ import type { StatedProperty } from './stated-property.ts';
 
 export interface Impact {
   readonly hosts: readonly string[];
-  /** Set if it hit only a container of this service. */
+  /** Set if the fault hit only a container of this service. */
   readonly service?: string | undefined;
   /** The hosts to which the user has limited the faults. Default: all. */
   readonly reach?: readonly string[] | undefined;
   /** Set for the orderly shutdown of an engine alone. A reboot takes so long that Swarm replaces the tasks. */
   readonly isEngineOnly?: boolean | undefined;
-  /** Whether it is still in force. Default: it is over at once. */
+  /** Whether the fault is still in force. Default: it is over at once. */
   readonly lasts?: (world: SwarmWorld) => boolean;
-  /** False for a workload's own fault in a test that injects others, which is no evidence. Default: true. */
+  /** Whether the fault can expose properties. False for a script's own fault if others are injected. Default: true. */
   readonly isEvidence?: boolean;
-  /** False for a workload's own drain, which is no reason for a service to be up already. Default: true. */
+  /** Whether the fault ends start-up periods. False for a script's own drain, for example. Default: true. */
   readonly endsStartup?: boolean;
 }
 
-/** The faults that are still followed. It refers to the obligations in the results of the properties. */
+/** The faults that are still tracked. `obligations` refers to objects in the results of the properties. */
 interface ExposuresState {
   readonly lasting: Impact[];
   readonly obligations: ObligationsState;
@@ -37,7 +39,7 @@ interface ExposuresState {
 export class Exposures {
   readonly #host: PropertyHost;
   #lasting: Impact[] = [];
-  /** The versions of what `recheck` reads, and when it first saw them. */
+  /** The versions of the state that `recheck` reads, and the time at which they last changed. */
   #seen = { versions: '', at: 0 };
   readonly #obligations: Obligations;
 
@@ -59,7 +61,7 @@ export class Exposures {
     this.#obligations.state = obligations;
   }
 
-  /** Follows the workload's own faults in the current world. */
+  /** Tracks the faults that the test's script or scenario causes itself in the current world. */
   watch(): void {
     const { swarm, faults } = this.#host;
     watchHits(swarm, ({ kind, hosts, taskId, isEngineOnly }: Hit) => {
@@ -80,7 +82,7 @@ export class Exposures {
   }
 
   /**
-   * Reads what the properties depend on, which a fault may hide.
+   * Reads which machines the properties depend on. Call it before a fault, which may make that unreadable.
    * @returns the function to call with what the fault has hit
    */
   beforeFault(): (impact: Impact) => void {
@@ -95,7 +97,7 @@ export class Exposures {
     return (impact) => {
       if (impact.isEvidence !== false) exposeAssertions(impact.hosts);
       if (impact.lasts !== undefined) this.#lasting.push(impact);
-      // No service starts without its managers.
+      // A fault on a manager ends the start-up period for every service, because no service starts without managers.
       const delaysAll = impact.service === undefined && impact.hosts.some((host) => managers.has(host));
       for (const { stated, dependencies, targets } of open) {
         apply(impact, stated, dependencies, delaysAll, swarm);
@@ -106,7 +108,7 @@ export class Exposures {
     };
   }
 
-  /** A fault that lasts also exposes a property or a task that comes later. Call it once per virtual second. */
+  /** Applies lasting faults to the properties and tasks that came after them. Call it once per virtual second. */
   recheck(): void {
     this.#obligations.check();
     this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.(this.#host.swarm.world));
@@ -123,7 +125,7 @@ export class Exposures {
     }
   }
 
-  /** A change needs a second look, because a task without a node counts only after it has waited. */
+  /** Whether nothing has changed for over a second. A task without a node counts only once it has waited that long. */
   #isUnchanged(): boolean {
     const { properties, swarm } = this.#host;
     const { now, struck } = swarm.world;
@@ -135,15 +137,15 @@ export class Exposures {
   }
 
   /**
-   * The end of a run follows each outage before it repairs anything, so a machine that is still off is lost
-   * for good.
+   * Counts the faults that are still in force as having lasted long enough for their obligations. The end of a run
+   * waits for the verdict on each outage before it repairs anything, so a machine that is still off is lost for good.
    */
   finish(): void {
     this.#obligations.check(true);
   }
 
   /**
-   * The obligations that need a fault, and that one could meet now.
+   * Returns the obligations that still need a fault, each with the machines to hit now in order to meet it.
    * @param mayFailTogether whether the faults of the run may hit these machines at once
    */
   targets(mayFailTogether: (machines: readonly string[]) => boolean): readonly OpenTarget[] {
@@ -152,7 +154,7 @@ export class Exposures {
     );
   }
 
-  /** Those whose service exists, each with what it depends on. */
+  /** Pairs each property with what it depends on. Leaves out properties whose service does not exist. */
   #dependents(
     properties: readonly StatedProperty[],
     waitedFor: number,
@@ -164,7 +166,7 @@ export class Exposures {
   }
 }
 
-/** @returns whether the fault has hit the property, and counts as evidence */
+/** Updates the exposure and the start-up period of a property. @returns whether this fault has exposed it */
 function apply(
   { hosts, service, reach, isEvidence = true, endsStartup = true }: Impact,
   { monitor, property }: StatedProperty,

@@ -1,4 +1,5 @@
-// What a violation rests on that neither its condition nor the errors of tasks show.
+// Finds causes of a violation that neither its condition nor the errors of tasks show: out-of-memory kills, bugs of
+// Docker Engine, slow joins of overlay networks, and machines that are still booting.
 
 import { ownerOf } from '../../simulation/agent/container.ts';
 import { bulkSyncTimeout, delayOf } from '../../simulation/agent/network/bulk-sync.ts';
@@ -16,7 +17,7 @@ import { servicesBehind } from './dependencies.ts';
 /** A condition is not evaluated all the time, so its outage can begin this long after its cause. */
 const detectionTime = 5 * second;
 
-/** Clauses for the verdict of a condition that has been false since a virtual time. */
+/** Returns a clause about each cause, for the message about a condition that has been false since the time `since`. */
 export function hiddenCauses(swarm: Swarm, condition: Condition, since: number): readonly string[] {
   const { world } = swarm;
   const subjects = servicesBehind(condition, swarm);

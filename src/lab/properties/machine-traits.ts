@@ -1,4 +1,4 @@
-// What the scheduler does not know about a machine, and a task meets only when it gets there.
+// Traits of a machine that affect a task but that the scheduler cannot see: image behaviour, firewall and bind sources.
 
 import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -6,7 +6,7 @@ import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { compareStrings } from '../base/wording.ts';
 
-/** Equal for machines on which a task of the service fares alike. */
+/** Returns a value that is equal for two machines if a task of the service behaves the same on both. */
 export function hiddenTraits(swarm: Swarm, machine: string, { task, endpoint }: ServiceSpec): unknown {
   const { config, closed, firewall } = swarm.world.hostOf(machine);
   const { image, mounts } = task.container;

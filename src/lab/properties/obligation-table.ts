@@ -1,5 +1,6 @@
-// What must be tried before a property counts as held. It follows from the property and from the services as they are
-// deployed, and not from where their tasks happen to run (docs/reference/properties.md, "Obligations").
+// Derives the *obligations* of a property: the faults that it must be tested with, such as the loss of a machine. They
+// follow from the property and from the specs of the services, and not from where their tasks happen to run
+// (docs/reference/properties.md, "Obligations").
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
@@ -20,13 +21,13 @@ import { hiddenTraits } from './machine-traits.ts';
 import { classesOf, eligibleMachines, fatalSet } from './placement.ts';
 import { limitsOutages, type Obligation, type PropertyResult, restartsNeeded } from './result.ts';
 
-/** An obligation (a fault that a property must be tested with), and the machines to hit now in order to meet it. */
+/** An obligation, and the machines to hit now in order to meet it. */
 export interface Target {
   readonly obligation: Obligation;
   readonly hosts: readonly string[];
-  /** The service may run on these machines, and has no task there now. */
+  /** Whether the service may run on these machines, but has no task there now. */
   readonly isVacant?: boolean;
-  /** For a move: the other eligible machines. The scheduler may prefer them for as long as one is up. */
+  /** Only for the kind `move`: the other eligible machines. The scheduler may prefer them for as long as one is up. */
   readonly others?: readonly string[];
 }
 
@@ -39,7 +40,7 @@ interface NeededService {
   readonly replicas: number;
   /** The machines of its tasks, in the order of their slots. */
   readonly hosts: readonly string[];
-  /** What its obligations have in common. */
+  /** The fields that all obligations of this service share. */
   readonly base: Obligation;
 }
 
@@ -69,7 +70,7 @@ export function targetsOf(
       const rows = isJob(subject.service.spec.mode) ? [restartAttempts] : serviceRows;
       return rows.flatMap((row) => row(subject) ?? []);
     });
-  // The loss of a machine never adds a container.
+  // An upper bound alone is not tested with losses, because the loss of a machine never adds a container.
   if (hasUpperBound && atLeast === 0) return ofServices;
   const lost = limitsOutages(result) ? [...dependencies, ...unnamed] : dependencies;
   return [
@@ -105,13 +106,13 @@ function subjectOf(swarm: Swarm, result: PropertyResult, dependency: Dependency)
   };
 }
 
-/** Where its service runs, or may run next. */
+/** The hosts of a dependency, and the machines to which its service could move. */
 function possibleHosts(swarm: Swarm, { service, hosts }: Dependency): ReadonlySet<string> {
   const mayMove = service !== undefined && hosts.length > 0;
   return new Set(mayMove ? [...hosts, ...eligibleMachines(swarm, service)] : hosts);
 }
 
-/** One machine of each class. */
+/** Requires the loss of one machine of each class. A class is a group of machines that Swarm cannot tell apart. */
 function machineLosses(swarm: Swarm, dependency: Dependency): readonly Target[] {
   const { service, hosts } = dependency;
   const managers = managersOf(swarm);
@@ -128,7 +129,10 @@ function machineLosses(swarm: Swarm, dependency: Dependency): readonly Target[] 
   });
 }
 
-/** Default faults spare one or two managers, so a balancer that has no other backend would never be cut off. */
+/**
+ * Requires the loss of a load balancer's backend if all are managers of a swarm with only one or two. The default
+ * faults spare such managers, so the balancer would otherwise never lose a backend.
+ */
 function lossOfManagerBackends(swarm: Swarm, { condition }: PropertyResult): readonly Target[] {
   if (condition === undefined || !isAboutRequests(condition)) return [];
   const managers = managersOf(swarm);
@@ -137,7 +141,10 @@ function lossOfManagerBackends(swarm: Swarm, { condition }: PropertyResult): rea
   return machineLosses(swarm, { hosts });
 }
 
-/** The class of a machine stands for a zone that has no other, and nothing survives the loss of all machines. */
+/**
+ * Requires the loss of each zone that the services could use. Skips a zone with one machine, which `machineLosses`
+ * covers, and a zone with all machines, whose loss nothing survives.
+ */
 function zoneLosses(swarm: Swarm, dependencies: readonly Dependency[]): readonly Target[] {
   const possible = new Set(dependencies.flatMap((each) => [...possibleHosts(swarm, each)]));
   const occupied = new Set(dependencies.flatMap(({ hosts }) => hosts));
@@ -159,7 +166,7 @@ function lossOfMajority(swarm: Swarm, { condition }: PropertyResult): readonly T
     : [{ obligation: { kind: 'together', machines, ...unmet }, hosts: machines }];
 }
 
-/** Swarm replaces the tasks of a machine that is cut off, while their containers keep running. */
+/** For an upper bound, requires cutting a machine off: Swarm replaces its tasks while their containers keep running. */
 function isolation({ result, bounds, base, hosts }: NeededService): Target | undefined {
   if (!bounds.hasUpperBound || !limitsOutages(result)) return undefined;
   return { obligation: { ...base, kind: 'isolation' }, hosts };
@@ -178,7 +185,10 @@ function lossOfAllEligible(subject: NeededService): Target | undefined {
   return { obligation: { ...subject.base, kind: 'together', machines }, hosts: machines };
 }
 
-/** Where other services leave room changes with each move, so the obligation names no machine. */
+/**
+ * Like `lossOfAllEligible`, if fewer losses are enough because other services take up room. The obligation names no
+ * machines, because the free room changes whenever a task moves.
+ */
 function lossOfFreeRoom(subject: NeededService): Target | undefined {
   const hosts = fatalSetOf(subject, true);
   if (hosts.length < 2 || hosts.length >= fatalSetOf(subject, false).length) return undefined;
@@ -194,7 +204,10 @@ function fatalSetOf(
   return fatalSet(swarm, service, needsAll ? replicas : bounds.atLeast, countsRivals);
 }
 
-/** The loss of a machine stands for that of any other only if its tasks fare alike wherever they go. */
+/**
+ * Requires moving a task to each group of eligible machines, if the groups differ in ways that the scheduler cannot
+ * see. A task may work in one group and fail in another.
+ */
 function moves({ swarm, bounds, base, hosts, service: { spec } }: NeededService): readonly Target[] {
   if (bounds.atLeast === 0 || spec.mode.kind !== 'replicated') return [];
   const eligible = eligibleMachines(swarm, spec.name).toSorted(compareNames);
@@ -207,7 +220,7 @@ function moves({ swarm, bounds, base, hosts, service: { spec } }: NeededService)
   }));
 }
 
-/** One failure more than the limit, in each slot. The condition `none` allows no attempt at all. */
+/** Requires one failure more than the restart policy allows, in each slot. The condition `none` allows no restart. */
 function restartAttempts({
   result,
   bounds,
@@ -217,20 +230,23 @@ function restartAttempts({
   replicas,
 }: NeededService): Target | undefined {
   const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
-  // Data that no container reads again counts as lost.
+  // `keeps its data` needs a container too, because data that no container reads again counts as lost.
   if (bounds.atLeast === 0 && result.condition?.kind !== 'keeps its data') return undefined;
   if (condition !== 'none' && !canRunOutOfAttempts(service.spec)) return undefined;
   const perSlot = condition === 'none' ? 1 : maxAttempts + 1;
   return { obligation: { ...base, kind: 'attempts', needed: perSlot * replicas }, hosts };
 }
 
-/** Attempts count within their window, which may be too short to hold them all. */
+/** Whether a slot can use up `maxAttempts`. False if that many restart delays do not fit into the policy's window. */
 export function canRunOutOfAttempts({ task }: ServiceSpec): boolean {
   const { maxAttempts = 0, window = 0, delay = defaultRestartDelay } = task.restart ?? {};
   return maxAttempts > 0 && (window === 0 || maxAttempts * delay < window);
 }
 
-/** An engine that shuts down ends its tasks on overlays as if they had finished, which is no failure (R-N24). */
+/**
+ * Requires orderly engine restarts for a service with the restart condition `on-failure` on an overlay. An engine that
+ * shuts down ends such tasks as if they had finished, so they are not restarted (R-N24).
+ */
 function engineRestarts({
   swarm,
   bounds,
@@ -244,7 +260,7 @@ function engineRestarts({
   const tasks = swarm.state()?.tasksOfService(service.id) ?? [];
   if (tasks.every(({ networks }) => networks.length === 0)) return undefined;
   const machines = allowedMachinesOf(swarm, service.spec.name);
-  // Each further machine with a task has to stop its own.
+  // Add two restarts for each further machine with a task, because a restart stops only the tasks of one machine.
   const needed = restartsNeeded + 2 * (Math.min(replicas, machines.length) - 1);
   return { obligation: { ...base, machines, restarts: 0, needed }, hosts };
 }

@@ -1,4 +1,5 @@
-// Records the obligations of each property (obligation-table.ts), and watches whether the faults of a run meet them.
+// Records the *obligations* of each property, which are the faults that it must be tested with (obligation-table.ts),
+// and watches whether the faults of a run meet them.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
@@ -23,15 +24,15 @@ import {
 import type { StatedProperty } from './stated-property.ts';
 
 export interface OpenTarget extends Target {
-  /** A fault meets it by lasting longer than this, in microseconds. */
+  /** A fault meets the obligation by lasting longer than this, in microseconds. */
   readonly outlasts: number;
 }
 
 /** A fault that meets an obligation if it lasts on all its hosts. */
 interface Loss extends Target {
-  /** Virtual time, microseconds. */
+  /** The virtual time after which the fault has lasted long enough, in microseconds. */
   readonly metAt: number;
-  /** That of the obligation's service at the fault. Absent if it was being updated. */
+  /** The spec version of the obligation's service at the time of the fault. Undefined if it was being updated. */
   readonly specVersion: number | undefined;
 }
 
@@ -43,7 +44,7 @@ export interface ObligationsState {
 export class Obligations {
   readonly #host: PropertyHost;
   #losses: readonly Loss[] = [];
-  /** Those that a state of their service meets, each with the time from which that counts. */
+  /** The obligations that a state of their service meets (`hasServiceMet`), each with the time from which it counts. */
   #awaited = new Map<Obligation, number>();
 
   constructor(host: PropertyHost) {
@@ -63,9 +64,9 @@ export class Obligations {
   }
 
   /**
-   * Adds what a property depends on now to its obligations.
+   * Adds to a property the obligations that follow from its current dependencies.
    * @param mayFailTogether the joint loss of machines becomes an obligation only if this allows it
-   * @returns those that need a fault
+   * @returns the obligations that still need a fault
    */
   open(
     { monitor: { result }, statedAt }: StatedProperty,
@@ -81,7 +82,7 @@ export class Obligations {
       const key = obligationKey(target.obligation);
       const known = result.obligations.find((each) => obligationKey(each) === key);
       if (known === undefined && kind === 'together' && !mayFailTogether?.(target.hosts)) continue;
-      // An injected fault makes a machine differ too.
+      // Add a `move` only between the start of faults and the first injection, which can itself make machines differ.
       if (known === undefined && kind === 'move' && (faults.beganAt === undefined || faults.hasInjected))
         continue;
       const obligation = known ?? target.obligation;
@@ -93,7 +94,7 @@ export class Obligations {
     return open.filter(isOpen);
   }
 
-  /** Follows the machines that a fault has just hit. */
+  /** Starts to track the machines that a fault has just hit. `check` finds out whether the fault lasts long enough. */
   follow(targets: readonly OpenTarget[], hit: readonly string[]): void {
     const { now } = this.#host.swarm.world;
     const added = targets.flatMap((target) => {
@@ -119,14 +120,17 @@ export class Obligations {
     }
   }
 
-  /** Call it once per virtual second. @param isFinal no fault is repaired before its outage has been judged */
+  /**
+   * Marks the obligations that are met by now. Call it once per virtual second.
+   * @param isFinal true at the end of a run, when every fault that is still in force counts as long enough
+   */
   check(isFinal = false): void {
     const { swarm } = this.#host;
     const lasting = this.#losses.filter((loss) => isInForce(swarm, loss));
     this.#losses = lasting.filter(({ metAt }) => !isFinal && swarm.world.now <= metAt);
     for (const loss of lasting) if (!this.#losses.includes(loss)) this.#meet(loss);
     for (const [obligation, statedAt] of this.#awaited)
-      obligation.isMet ||= hasComeAbout(swarm, obligation, statedAt);
+      obligation.isMet ||= hasServiceMet(swarm, obligation, statedAt);
   }
 
   #meet({ obligation, specVersion, isVacant }: Loss): void {
@@ -140,29 +144,29 @@ export class Obligations {
     obligation.isMet = true;
   }
 
-  /** Undefined during an update. */
+  /** The spec version of the obligation's service; 0 if there is no such service, and undefined during an update. */
   #settledVersion({ service: name = '' }: Obligation): number | undefined {
     const service = this.#host.swarm.state()?.findByName('service', name);
     return service !== undefined && isUpdating(service) ? undefined : (service?.specVersion ?? 0);
   }
 }
 
-/** A fault shows nothing that Swarm does about it, unless it outlasts the timers of this swarm and this service. */
+/** How long a fault must last to test Swarm's reaction: longer than the property's limit and Swarm's own timers. */
 function timeToOutlast(swarm: Swarm, result: PropertyResult, { kind, service = '' }: Obligation): number {
   const state = swarm.state();
   const detection = detectionLimit(state?.list('cluster')[0]?.spec.dispatcherHeartbeat ?? 0);
   if (kind !== 'isolation') return Math.max(allowanceOf(result), detection);
-  // The outage begins only with the second container.
+  // After an isolation, the violation begins only when the replacement task runs beside the old container.
   const { delay = defaultRestartDelay } = state?.findByName('service', service)?.spec.task.restart ?? {};
   return allowanceOf(result) + Math.max(reactionTime, detection + delay);
 }
 
-/** Whether a fault on its hosts would show more. */
+/** Whether a fault on the target's hosts is still needed. Hosts without a task of the service are hit only once. */
 function isOpen({ obligation, isVacant }: Target): boolean {
   return isVacant ? !obligation.isMet && !obligation.wasVacant : needsFault(obligation);
 }
 
-/** Only a machine that is off takes its tasks away for certain. */
+/** Whether all hosts are still off, or cut off for `isolation`. Only a machine that is off surely loses its tasks. */
 function isInForce(swarm: Swarm, { obligation, hosts }: Loss): boolean {
   return hosts.every((host) =>
     obligation.kind === 'isolation' ? runsCutOff(swarm, host) : !swarm.world.isUp(host),
@@ -178,10 +182,10 @@ function runsCutOff(swarm: Swarm, host: string): boolean {
 }
 
 /**
- * Whether the service has had its start-first update or its move since a virtual time, or Swarm has given up
- * all its tasks.
+ * Whether the service has met an obligation of the kind `update` or `move` since the virtual time `since`. For the kind
+ * `attempts`, whether Swarm has stopped restarting all its tasks.
  */
-function hasComeAbout(
+function hasServiceMet(
   swarm: Swarm,
   { kind, service: name = '', machines }: Obligation,
   since: number,

@@ -1,4 +1,5 @@
-// Where the tasks of a service can go.
+// Computes which machines have room for the tasks of a service, and which machines are interchangeable for it. A
+// *rival* is a service that competes for the same room, through reservations or host ports.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
@@ -21,8 +22,8 @@ export function eligibleMachines(swarm: Swarm, name: string): readonly string[] 
 }
 
 /**
- * The fewest machines without which the others have no room for `count` tasks.
- * @param countsRivals whether the tasks of other services take their room, where they are now
+ * Returns the fewest machines whose loss leaves no room for `count` tasks of the service.
+ * @param countsRivals whether to subtract the room that the current tasks of other services take
  */
 export function fatalSet(
   swarm: Swarm,
@@ -39,7 +40,7 @@ export function fatalSet(
   return lost;
 }
 
-/** The smallest first. */
+/** The machines with room for a task of the service, those with the least room first. */
 function roomFor(swarm: Swarm, service: Service, countsRivals = false): readonly Room[] {
   const state = swarm.state();
   if (state === undefined) return [];
@@ -75,7 +76,7 @@ function tasksThatFit(
   return Math.min(...limits);
 }
 
-/** What Swarm can tell machines apart by, given these placement constraints. */
+/** Returns a value that is equal for nodes with the same resources and platform, and the same matching constraints. */
 export function placementTraits(
   node: Node | undefined,
   constraints: readonly (readonly string[])[],
@@ -84,14 +85,14 @@ export function placementTraits(
   return [resources, platform, node && constraints.map((each) => meetsConstraints(each, node))];
 }
 
-/** Whether its tasks can leave a machine without room for those of another such service. */
+/** Whether a service reserves resources or publishes host ports, so that it can crowd out another such service. */
 export function takesRoom({ spec: { task, endpoint } }: Service): boolean {
   const { nanoCpus, memoryBytes, generic } = task.reservations;
   const hasHostPort = endpoint?.ports.some(({ publishMode }) => publishMode === 'host') === true;
   return nanoCpus > 0 || memoryBytes > 0 || generic.length > 0 || hasHostPort;
 }
 
-/** The services that can take all spare machines of this one, if they lose a machine on which it may not run. */
+/** Returns the rivals that could fill all spare machines of `service` after losing a machine that it may not use. */
 export function rivalsFromElsewhere(swarm: Swarm, service: Service, replicas: number): readonly string[] {
   if (!takesRoom(service)) return [];
   const own = allowedMachinesOf(swarm, service.spec.name);
@@ -114,10 +115,13 @@ interface KnownClasses {
   readonly byService: Map<string | undefined, Classes>;
 }
 
-/** Each fault asks for a service's classes once per property. A store returns the same list until a record changes. */
+/** A cache, as each fault needs the classes once per property. A store returns the same list until a record changes. */
 const knownClasses = new WeakMap<Swarm, KnownClasses>();
 
-/** The machines that are alike to a service, or to all services. The loss of one stands for that of any other. */
+/**
+ * Groups the machines into classes that are interchangeable for a service, or for all services if it is undefined. It
+ * is enough to test the loss of one machine of each class.
+ */
 export function classesOf(swarm: Swarm, service: string | undefined): Classes {
   const state = swarm.state();
   const [nodes, services] = [state?.list('node') ?? [], state?.list('service') ?? []];

@@ -1,4 +1,5 @@
-// Which service a condition that is not met depends on, and which aspect of it. Causes and phases start from that.
+// Turns an unmet condition into a `Question`: the service to examine, and which aspect of it. The searches for the
+// cause of a violation and for the phases of an outage both start from that question.
 
 import { causeAmong, type Question } from '../observe/cause/cause-of.ts';
 import type { Wait } from '../observe/outages/phases.ts';
@@ -11,7 +12,7 @@ import { isAboutManagers } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
 import type { Monitor } from './monitor.ts';
 
-/** Without a service if it is about the managers. Undefined if it is about neither. */
+/** The question has no service if the condition is about the managers. Undefined if it is about no service either. */
 export function questionOf(
   operator: Operator,
   condition: Condition,
@@ -38,7 +39,7 @@ function aspectOf(condition: Condition): Question['about'] {
   return condition.kind === 'image' || condition.kind === 'update' ? 'update' : undefined;
 }
 
-/** The question of a monitor. A condition in TypeScript is about the first service with a problem that it reads. */
+/** The question of a monitor. For a condition in TypeScript, picks the first service it reads that has a problem. */
 export function currentQuestion(
   { result, probe }: Pick<Monitor, 'result' | 'probe'>,
   host: PropertyHost,
@@ -48,7 +49,10 @@ export function currentQuestion(
   return cause && ('service' in cause ? { service: cause.service.spec.name } : {});
 }
 
-/** All that the service of a monitor waits for. A wait that goes on while its property is met has not ended the outage. */
+/**
+ * Returns everything that the service of a monitor is waiting for now, such as a node or a restart delay. It does so
+ * even while the property is met, because a wait that still continues then is not the one that ended the outage.
+ */
 export function currentWaits(monitor: Monitor, host: PropertyHost): readonly Wait[] {
   const question = currentQuestion(monitor, host);
   return question === undefined ? [] : sharedWaitsOf(host.swarm, question);

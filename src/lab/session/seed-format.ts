@@ -1,4 +1,5 @@
-// How files record a seed. A file from before release 1.2 has no `seedFormat`, and keeps its run (simulation/sim/seed.ts).
+// Writes and reads the seed of a saved file. Since release 1.2, a seed gives another run than before. An older file has
+// no `seedFormat`, so its seed is read with a suffix that selects the old behaviour (simulation/sim/seed.ts).
 
 import { defaultSeed, legacySeed, plainSeed } from '../../simulation/sim/seed.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -14,7 +15,7 @@ export const checkSeedFormat: Check = (what, value) => {
     );
 };
 
-/** The members with which a file repeats the run of a seed. */
+/** The fields to write to a file, so that it repeats the run of a seed. */
 export function recordedSeed(seed: string): Pick<Plan, 'seed' | 'seedFormat'> {
   return seed === defaultSeed ? { seed } : { seed, seedFormat };
 }
@@ -24,7 +25,7 @@ export function readSeed(seed: string, format: unknown): string {
   return format === undefined ? legacySeed(seed) : seed;
 }
 
-/** The seed to use when a user asks for `requested`. To name the seed that a saved run reports repeats that run. */
+/** The seed to use when a user asks for `requested`. If that is `saved` without its suffix, returns `saved`. */
 export function chosenSeed(requested: string | undefined, saved = defaultSeed): string {
   return requested === undefined || requested === plainSeed(saved) ? saved : requested;
 }

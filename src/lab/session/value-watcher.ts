@@ -5,10 +5,10 @@ export interface ValueWatcher {
   command(words: readonly string[]): void;
   /** Called with a command's standard input, and with each file that a plan embeds for the command. */
   input(words: readonly string[], text: string): void;
-  /** @param isFromFile whether an env file or a sourced file has set it, and not the script itself */
+  /** Called when a variable is set. @param isFromFile whether an env file or a sourced file set it, not the script */
   variable(name: string, value: string, isFromFile: boolean): void;
-  /** Returns a text of swarmlab's own as it may be printed. A plan needs its join tokens. */
+  /** Masks the passwords in swarmlab's own output. With `mayBePlan` it keeps join tokens, which a replay needs. */
   masked(text: string, mayBePlan: boolean): string;
-  /** The same for a text that stands alone. It says so if it hides a word only for its shape. */
+  /** Like `masked`, for a complete output. Adds a notice if a word was masked only because it looks like a secret. */
   maskedWhole(text: string): string;
 }

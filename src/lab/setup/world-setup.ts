@@ -8,8 +8,8 @@ export interface WorldSetup {
   readonly cluster: ClusterRequest;
   /** If true, the machines start without a swarm. */
   readonly fresh: boolean;
-  /** The saved races that the seed decides. The others take their harmless side. Default: all. */
+  /** The races whose side the seed decides, of those in `savedRaces`. The rest take the harmless side. Default: all. */
   readonly races?: readonly SavedRace[];
-  /** Settings (settings.ts). Services get theirs when they are defined, and `cluster` has the others already. */
+  /** The values of `--set` (settings.ts). Those for a service apply when it is defined; `cluster` includes the rest. */
   readonly set?: readonly string[];
 }

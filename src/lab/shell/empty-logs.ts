@@ -1,4 +1,4 @@
-// Says why a log is empty, once for each image.
+// Tells the user, once for each image, that a container's log is empty because its program is not simulated.
 
 import { type Endpoint, unsimulatedLogHeader } from '../../simulation/engine/http.ts';
 import { buildOf } from '../../simulation/model/images/known-images.ts';
@@ -8,7 +8,7 @@ import { quoted } from '../base/shell-words.ts';
 export class EmptyLogs {
   readonly #explained = new Set<string>();
 
-  /** The endpoint, with a call of `onEmpty` for a log whose program is not simulated. */
+  /** Wraps an engine's endpoint, so that `onEmpty` is called when it returns the first such log of an image. */
   explaining(endpoint: Endpoint, onEmpty: (omission: Omission) => void): Endpoint {
     const explained = this.#explained;
     return {

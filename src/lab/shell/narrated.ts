@@ -1,4 +1,4 @@
-// Reports a command of a script and its result to the recorder of chapters.
+// Reports a script's command and its result to the session's `narrator`, which records a run as chapters for replay.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Call } from '../bash/shell.ts';
@@ -6,7 +6,7 @@ import { Printer } from '../bash/streams.ts';
 import type { Session } from '../session/session.ts';
 import type { Terminal } from '../session/terminal.ts';
 
-/** Output that the script captures, pipes or discards is not reported. The error of a failed command always is. */
+/** Runs a command and reports it. Omits output that is captured, piped or discarded, but not a failure's error. */
 export function* narrated(
   { narrator, commands }: Session,
   { args, output, shell }: Call,

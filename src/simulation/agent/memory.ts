@@ -1,5 +1,5 @@
-// The kernel's OOM killer (linux: mm/oom_kill.c). Only memory that is stated for a program counts, and it is taken as
-// the program starts. Machines have no swap space.
+// The kernel's OOM killer (linux: mm/oom_kill.c). A container uses only the memory that is declared for its program
+// (`behaviour.usage`), and takes all of it as the program starts. Machines have no swap space.
 
 import { millisecond } from '../model/duration.ts';
 import type { Settings } from '../model/spec.ts';
@@ -8,19 +8,21 @@ import type { AgentContext } from './context.ts';
 import { setTimer } from './program.ts';
 import type { AgentState } from './state.ts';
 
-/** The timers at which the kernel kills a container. */
+/**
+ * The kinds of timer at which the kernel kills a container: for exceeding its limit, or because the machine is full.
+ */
 export const memoryKills = ['memory-limit', 'machine-memory'] as const;
 
 /** How long a program takes to fill its memory. */
 const fillTime = 100 * millisecond;
-/** An `oom_score_adj` counts in thousandths of the machine's memory. The lowest exempts a process. */
+/** An `oom_score_adj` counts in thousandths of the machine's memory. A value of -1,000 exempts a process. */
 const maxAdjustment = 1_000;
 
 export function statedBytes({ behaviour }: Container): number {
   return behaviour.usage?.memoryBytes ?? 0;
 }
 
-/** `docker update` overrides the spec of a task. */
+/** A container's memory limit and `oom_score_adj`. A value from `docker update` overrides the spec of its task. */
 function settingsOf(
   { tasks }: AgentState,
   { config, taskId }: Container,
@@ -43,8 +45,9 @@ function holdsMemory(container: Container): boolean {
 }
 
 /**
- * Lets a container that has started, or has a new limit, take its memory. Whenever the machine is full, the one with
- * the highest score is killed. The growing one has only what was free until then, so the victim is often another.
+ * Lets a container that has started, or has a new limit, take its memory. Whenever the machine is full, the container
+ * with the highest OOM score is killed. The growing container has only what was free by then, so another one often
+ * dies.
  */
 export function claimMemory(context: AgentContext, state: AgentState, container: Container): void {
   if (!holdsMemory(container)) return;

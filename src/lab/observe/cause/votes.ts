@@ -24,12 +24,12 @@ export interface AbsentMember {
 }
 
 export interface Votes {
-  /** The most members that one of them can talk to, itself included. */
+  /** The machines of the largest group of members that one member can talk to, including that member. */
   readonly group: readonly string[];
   readonly absent: readonly AbsentMember[];
 }
 
-/** The members as the leader knows them, or else the running manager that has applied the most. */
+/** The Raft members that the leader knows. Without a leader, those that the most up-to-date running manager knows. */
 export function knownMembers(swarm: SwarmState): readonly Member[] {
   const leader = swarm.leader();
   const [[, manager] = []] = swarm.managers().toSorted(
@@ -54,8 +54,8 @@ export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
     running.some(
       (other) => other.host !== host && world.isClosed(host, managerPortOf(world.stateOf(host)), other.host),
     );
-  // Among groups of equal size, prefer one that can be dialled, so that the closed port or the wrong address
-  // gets the blame.
+  // Among groups of equal size, prefer the group of a member that others can dial. A member with a closed port or a
+  // wrong address is then reported as the absent one.
   const [group = []] = running
     .toSorted(byDescending((member) => !isFirewalled(member) && isAtItsAddress(swarm, member)))
     .map((member) => running.filter((other) => areInTouch(swarm, member, other)))

@@ -1,4 +1,6 @@
-// The waits of a task that do not end by themselves, each with the setting that has made it endless.
+// Describes why a service stays down. A `Wait` (phases.ts) is something that a service waits for during an outage, such
+// as a node or a restart. The waits in this file are *lasting*: they do not end by themselves. Each names the flag of
+// the service that is to blame, if there is one. A *bad release* is a spec whose tasks fail even without any fault.
 
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { RestartRefusal } from '../../../simulation/cluster/waits.ts';
@@ -19,7 +21,7 @@ import type { Wait } from './phases.ts';
 type Setting = Pick<Wait, 'setting' | 'value'>;
 type LastingWait = Omit<Wait, 'slot' | 'id'>;
 
-/** Another node would not help a release that fails by itself, so the placement is named only for other tasks. */
+/** The wait of a task without a node. For a bad release it names no flag, because another node would not help. */
 export function nodeWait(scope: ServiceScope, task: Task): LastingWait {
   const isBadRelease = scope.state
     .tasksOfService(task.serviceId)
@@ -31,7 +33,7 @@ export function nodeWait(scope: ServiceScope, task: Task): LastingWait {
   return { kind: 'no node', isLasting: true, since: task.meta.createdAt, ...setting };
 }
 
-/** The demand that excludes the available nodes. A constraint counts only if no allowed node is available. */
+/** The flag that excludes the available nodes. Names the constraints last, and only if some node is usable. */
 function placementSetting(scope: ServiceScope, task: Task): Setting {
   const { placement, reservations } = task.spec;
   const filters = rejectionsIn(task.status.err).map(({ filter }) => filter);
@@ -51,7 +53,7 @@ function placementSetting(scope: ServiceScope, task: Task): Setting {
   return isConstrained && hasSpareNode(scope) ? constraintSetting(placement.constraints) : {};
 }
 
-/** Whether a node could start the task without its constraints. A manager that is cut off could not pull the image. */
+/** Whether any usable node reaches the registry, and so could start the task if it had no constraints. */
 function hasSpareNode({ swarm, state }: ServiceScope): boolean {
   return state
     .list('node')
@@ -62,7 +64,7 @@ function constraintSetting(constraints: readonly string[]): Setting {
   return constraints.length === 0 ? {} : { setting: '--constraint', value: constraints.join(', ') };
 }
 
-/** A global service wants a task for each suitable node, so none is pending. */
+/** The wait of a service that wants too few tasks. For example, a global service wants one only per suitable node. */
 export function tooFewWantedWait({ spec: { mode, task } }: Service, outages: readonly Outage[]): LastingWait {
   const [awaited] = outages.find(({ state }) => state !== 'drained' && state !== 'paused')?.machines ?? [];
   if (awaited !== undefined) return { kind: 'machine', awaited, isLasting: true };
@@ -72,7 +74,7 @@ export function tooFewWantedWait({ spec: { mode, task } }: Service, outages: rea
   return { kind: 'replicas', isLasting: true, setting: '--replicas', value: String(replicas) };
 }
 
-/** A restart would not help a release that fails by itself, so the policy is named only for other tasks. */
+/** The wait of a task that is not restarted. For a bad release it names no flag, because a restart would not help. */
 export function restartWait(scope: ServiceScope, task: Task, { by, policy }: RestartRefusal): LastingWait {
   if (hasFailedByOwnFault(scope, task)) return { kind: 'not restarted', isLasting: true };
   const setting: Setting =
@@ -82,7 +84,7 @@ export function restartWait(scope: ServiceScope, task: Task, { by, policy }: Res
   return { kind: 'not restarted', isLasting: true, ...setting };
 }
 
-/** Undefined unless the tasks of the slot keep ending in one way, and its next task has the same spec. */
+/** The wait of a slot whose tasks keep ending in the same way, and whose next task has the same spec, or undefined. */
 export function crashLoopWait(scope: ServiceScope, slot: Slot): LastingWait | undefined {
   const { task, loss, obstacle } = gapOf(scope, slot) ?? {};
   if (loss === undefined || loss.times < 2 || loss.task.specVersion !== task?.specVersion) return undefined;
@@ -101,7 +103,7 @@ export function crashLoopWait(scope: ServiceScope, slot: Slot): LastingWait | un
   return { kind: 'crash loop', ...loop, ...(isClean && { isClean }), ...loopSetting(scope, slot, loss) };
 }
 
-/** The setting that ends each task, or else the one that leaves a bad release in place. */
+/** The flag that ends each task of a crash loop, or else the flag that has prevented a rollback. */
 function loopSetting(scope: ServiceScope, slot: Slot, loss: Loss): Setting {
   const { kind, task } = loss;
   const { limits } = task.spec;
@@ -112,7 +114,10 @@ function loopSetting(scope: ServiceScope, slot: Slot, loss: Loss): Setting {
   return kind === 'dependency' ? {} : rollbackSetting(scope, slot);
 }
 
-/** The ratio counts if a fault has failed the task. A release that fails by itself would exceed any ratio. */
+/**
+ * The wait of a service whose update has stopped. If a fault made the task fail, the wait names the flag for the
+ * maximum failure ratio. Otherwise it names no flag, because a bad release would exceed any ratio.
+ */
 export function stoppedUpdateWait({ service, loss, failure }: StoppedUpdate & ServiceCount): LastingWait {
   const isFault = loss !== undefined && isLostToFault(loss);
   const limit = isFault && failure && { setting: failure.limit.flag, value: failure.limit.value };
@@ -124,7 +129,7 @@ export function stoppedUpdateWait({ service, loss, failure }: StoppedUpdate & Se
   };
 }
 
-/** The setting that alone has kept the updater from rolling back. */
+/** The flag that has kept the updater from rolling back. Empty unless a single flag is to blame. */
 function rollbackSetting(scope: ServiceScope, slot: Slot): Setting {
   const verdict = whyNoRollback(scope, [slot]);
   if (verdict?.kind === 'exceeded') return { setting: '--update-failure-action', value: verdict.action };

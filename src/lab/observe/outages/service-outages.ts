@@ -1,5 +1,5 @@
-// When each service of a run had no task that served. A task serves while the load balancers use its container, and its
-// program listens and does not hang. The managers learn of that late, or never.
+// Records the outages of each service: the periods in which none of its tasks served. A task *serves* while the load
+// balancers use its container, and its program listens and does not hang. The managers notice an outage late, or never.
 //
 // The short runs of a crash loop do not end an outage, because a client gains little from them.
 
@@ -36,7 +36,7 @@ interface ServiceState {
   readonly recorder: OutageRecorder;
   /** The start of its latest outage. */
   start?: Edge;
-  /** Whether that outage has gone on after a short run. */
+  /** Whether that outage has continued after a task served only briefly, as in a crash loop. */
   isLoop?: boolean;
 }
 
@@ -50,7 +50,7 @@ interface Backend extends RunningContainer {
 export class ServiceOutages {
   /** In the order in which they ended. */
   readonly ended: ServiceOutage[] = [];
-  /** The edges without an event. */
+  /** The edges that no event has caused, only the passing of time. */
   readonly timedEdges: Edge[] = [];
   readonly #world: SwarmWorld;
   /** By machine and task ID. */
@@ -82,7 +82,9 @@ export class ServiceOutages {
     return state === undefined ? 'starting' : state.recorder.open?.from;
   }
 
-  /** Call it when time has passed since the last event. */
+  /**
+   * Records the programs that have begun to listen or to hang by `now`. Call it when time has passed without events.
+   */
   advanceTo(now: number): void {
     while (this.#changing.size > 0) {
       const next = [...this.#changing].reduce((one, other) => (turnOf(other) < turnOf(one) ? other : one));

@@ -1,4 +1,5 @@
-// The simplifications that show in a change of the swarm's state (docs/reference/caveats.md).
+// Finds the simplifications (known differences from real Docker) that a change of the managers' store triggers. Reports
+// list them as caveats (docs/reference/caveats.md).
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { hasChange } from '../../../simulation/model/engine-versions.ts';
@@ -24,7 +25,10 @@ function externalCa({ spec }: Cluster): readonly Simplification[] {
   ];
 }
 
-/** SwarmKit's `nodeMatches` reads the missing block if it is all that sets a placed task apart. */
+/**
+ * Reports an update that would crash a real leader with an older engine, and does not crash the simulated one.
+ * SwarmKit's `nodeMatches` dereferences a missing `Placement` if a placed task differs from the new spec only there.
+ */
 function placementPanic(swarm: Swarm, { id, spec }: Service): readonly Simplification[] {
   const leader = spec.task.placement.unsent && swarm.leader();
   const config = leader ? swarm.world.configOf(leader) : undefined;

@@ -1,4 +1,4 @@
-// The few entries of a manager's log that are drawn beside it.
+// Selects the few entries of a manager's Raft log that a diagram draws beside that manager.
 
 import type { DiagramSubject } from './subject.ts';
 import type { LogCopy, ManagerViewModel, SwarmView } from './view-model.ts';
@@ -10,8 +10,9 @@ export interface LogEnd {
 }
 
 /**
- * All logs end at the entry that is the subject, or else at the newest, so that a missing entry leaves a gap. A log
- * that is far behind shows its own end. A log that cannot be read has no entries.
+ * Returns up to `count` entries. They end at the entry that `subjects` highlights, or else at the newest entry of any
+ * manager, so that a missing entry shows as a gap. For a log that is far behind, they end just after its own last
+ * entry. The result is empty if the log cannot be read.
  */
 export function logEndOf(
   { log }: SwarmView,

@@ -1,15 +1,18 @@
-// What a lesson step, a chapter or a replay is about. lessons/subject-state.ts finds it in a world.
+// A *subject* is the object that a diagram highlights for a lesson step, a chapter or a replay, such as `volume data`.
+// This file lists the kinds of subjects, and parses them. lessons/subject-state.ts finds a subject in a world.
 
 import type { ViewName } from './view-names.ts';
 
 interface KindRecord {
-  /** What follows the kind in a `subject` block. An optional name is in brackets. */
+  /**
+   * The placeholder for the name after the kind, in brackets if the name is optional. Undefined if there is no name.
+   */
   readonly name: string | undefined;
   readonly view: ViewName;
 }
 
 const kinds = {
-  /** Its tasks, on their machines. */
+  /** The tasks of a service, on their machines. */
   service: { name: 'SERVICE', view: 'machines' },
   stack: { name: 'STACK', view: 'machines' },
   /** The tasks of a slot or a service over time, also those that have ended. */
@@ -19,15 +22,15 @@ const kinds = {
   /** The version that a service is pinned to, that its tasks run, and that the registry has. */
   image: { name: 'SERVICE', view: 'machines' },
   node: { name: 'MACHINE', view: 'machines' },
-  /** Its copies on all machines. */
+  /** The copies of a volume on all machines. */
   volume: { name: 'VOLUME', view: 'machines' },
   config: { name: 'CONFIG', view: 'machines' },
   secret: { name: 'SECRET', view: 'machines' },
-  /** One in the learner's folder. */
+  /** A file in the learner's folder. */
   file: { name: 'FILE', view: 'machines' },
   quorum: { name: undefined, view: 'machines' },
   update: { name: 'SERVICE', view: 'update' },
-  /** Its `--update-` options. */
+  /** The `--update-` options of a service. */
   'update-settings': { name: 'SERVICE', view: 'machines' },
   'rollback-settings': { name: 'SERVICE', view: 'machines' },
   /** The latest election. */
@@ -37,7 +40,7 @@ const kinds = {
   /** The newest Raft entry that changes an object, or the newest of all. */
   entry: { name: '[OBJECT]', view: 'log' },
   network: { name: 'NETWORK', view: 'network' },
-  /** Those that are sent during the step. */
+  /** The requests that are sent during the lesson step. */
   request: { name: undefined, view: 'network' },
   /** Like `request`, with the packet that crosses the machines' network. */
   packet: { name: undefined, view: 'network' },
@@ -47,7 +50,7 @@ export type SubjectKind = keyof typeof kinds;
 
 export interface DiagramSubject {
   readonly kind: SubjectKind;
-  /** Empty if it has none. */
+  /** Empty if the subject has no name. */
   readonly name: string;
 }
 
@@ -70,7 +73,7 @@ export function subjectLine({ kind, name }: DiagramSubject): string {
   return `${kind} ${name}`.trim();
 }
 
-/** The view that has most in common with the picture of a subject. */
+/** The view of the playground that best shows a subject. */
 export function viewOf({ kind }: DiagramSubject): ViewName {
   return kinds[kind].view;
 }

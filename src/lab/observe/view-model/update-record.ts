@@ -1,4 +1,5 @@
-// The record of one update. It only grows, and everything in it has a time, so it can be shown at any moment.
+// Records one service update for the update chart. The chart has a *lane* (a row) for each slot, and a *bar* for each
+// task. Everything recorded has a time, so the update can be shown as it was at any earlier moment.
 
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
@@ -17,20 +18,22 @@ import {
   type UpdateViewModel,
 } from './update-view.ts';
 
-/** Of a slot that keeps crashing, only the newest tasks are kept. */
+/** The maximum number of bars in a lane. In a crash loop, only the newest tasks are kept. */
 const maxBars = 60;
-/** How long tasks are recorded after the last transition, to show a crash that comes too late. */
+/** How long tasks are recorded after the last change of the update's status, to show crashes that come too late. */
 const aftermath = 5 * minute;
 /** How far the time axis reaches beyond the last thing that concerns the update. */
 const margin = 5 * second;
 
-/** The work of one updater. A rollback has its own, and so has each new leader. */
+/** The work of one updater. A rollback starts a new pass, and so does each new leader. */
 interface Pass {
   readonly update: Update;
   readonly from: number;
-  /** When it stopped evaluating failures. */
+  /** When the updater stopped evaluating failures. */
   to?: number;
-  /** The updater lengthens the monitor period at the end if the delay is longer (R-O94). */
+  /**
+   * The values of the monitor period over time. At its end, the updater lengthens it if the delay is longer (R-O94).
+   */
   readonly windows: { readonly at: number; readonly window: number }[];
   /** When each task was counted as failed, by its ID. */
   readonly failures: Map<string, number>;
@@ -42,7 +45,7 @@ interface Bar extends Pick<TaskBar, 'id' | 'image' | 'version' | 'created'> {
   running?: number;
   ended?: number;
   hasFailed?: boolean;
-  /** The updater that created it. */
+  /** The pass of the updater that created the task. */
   pass?: Pass;
 }
 
@@ -175,11 +178,11 @@ export class UpdateRecord {
     return { id: task.id, image: shortImage(task.spec.container.image), version, created };
   }
 
-  /** The update as it was at `now`, which is not before its start. A pause includes the crashes that follow it. */
+  /** The update as it was at `now`, which is not before its start. A paused update includes the crashes that follow. */
   at(now: number): UpdateViewModel {
     const transitions = this.#transitions.filter(({ at }) => at <= now);
     const last = transitions.at(-1);
-    // In the order in which the updater takes the slots, the batches form a staircase.
+    // Sort the lanes in the order in which the updater takes the slots, so that the batches form a staircase.
     const turnOf = (key: string): number => this.#passes[0]?.indexes.get(key) ?? this.#slots;
     const lanes = [...this.#lanes]
       .sort(([a, one], [b, other]) => turnOf(a) - turnOf(b) || compareNatural(one.name, other.name))
@@ -272,13 +275,13 @@ function verdictOf(
   if (pass === undefined) return 'unwatched';
   const { failureAction, monitor } = settingsOf(pass, now);
   if (failureAction === 'continue') return 'ignored';
-  // A failure that is counted later waits in the queue, even if the monitor period has yet to be lengthened for it.
+  // The failure is queued if the updater counts it later, even if the monitor period has yet to be lengthened for it.
   const isQueued = pass.failures.has(id) || (pass.to === undefined && pass.update.endedTasks.includes(id));
   if (isQueued) return 'queued';
   return running !== undefined && ended - running > monitor ? 'late' : 'missed';
 }
 
-/** A task that was given up with its node keeps its last state, because no agent reports another. */
+/** Whether a task has ended, or was given up with its node. In that case no agent reports a final state. */
 function hasEnded(state: Reader, { status, desiredState, nodeId }: Task): boolean {
   return (
     isTerminal(status.state) ||

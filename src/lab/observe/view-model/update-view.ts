@@ -1,5 +1,5 @@
-// The view model of one update, from the user's command to its end: the transitions of its status, and what happened
-// in each slot. Times are those at which the leader learned of something, because the updater goes by them.
+// The view model of one update, from the user's command to its end: the transitions of its status, and what happened in
+// each slot. Each time is when the leader learned of the event, because the updater uses that time too.
 
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { UpdateState } from '../../../simulation/model/state.ts';
@@ -16,14 +16,14 @@ export interface UpdateViewModel {
   /** Oldest first; there is at least one. */
   readonly transitions: readonly Transition[];
   /**
-   * The settings and the failures of the latest updater of the update, and then of the rollback, once each
-   * has started.
+   * The settings and the failure count of the update's latest updater, followed by those of the rollback's. Each is
+   * present once that updater has started.
    */
   readonly passes: readonly (Settings & { readonly from: number; readonly failed: number })[];
   readonly lanes: readonly SlotLane[];
-  /** The number of slots that have no lane. */
+  /** The number of slots that are not in `lanes`. */
   readonly otherSlots: number;
-  /** Those of all clients, during the update and shortly after it. */
+  /** The requests of all clients, during the update and shortly after it. */
   readonly requests?: readonly RequestSample[];
 }
 
@@ -38,11 +38,11 @@ export type Transition = {
   /** Undefined: the service has no update status. */
   readonly to: UpdateState | undefined;
 } & (
-  | /** The user's. `change`: one that replaces no task, or that starts another update. */
+  | /** The user's commands. A `change` is a later command that replaces no task, or starts another update. */
   { readonly cause: 'update' | 'change' }
   /** `from`: the status before the command. */
   | { readonly cause: 'rollback'; readonly from: UpdateState | undefined; readonly restored: Restored }
-  /** The updater's, as are the following. `task` is the one that failed last. */
+  /** The updater causes `failures` and `done`. `task` is the task that failed last. */
   | {
       readonly cause: 'failures';
       readonly task: string;
@@ -78,24 +78,24 @@ export interface TaskBar {
   readonly image: string;
   /** From 0. A version has the same number in every update of its service. */
   readonly version: number;
-  /** Times before the update count as its start. The last two are absent until they have happened. */
+  /** A time before the update is replaced by its start. `running` and `ended` are absent until they have happened. */
   readonly created: number;
   readonly running?: number;
   readonly ended?: number;
-  /** The period in which its end counts as a failure. It may reach into the future. */
+  /** The period in which the end of the task counts as a failure. It may reach into the future. */
   readonly monitor?: Period;
-  /** Absent unless it ended although it should run, or its end was counted. */
+  /** Absent unless the task ended although it should run, or the updater has counted it as failed. */
   readonly verdict?: TaskVerdict;
 }
 
 /** Whether the end of a task counts against the update. */
 export type TaskVerdict =
   | 'counted'
-  /** It came after the monitor period. */
+  /** The task ended after the monitor period. */
   | 'late'
-  /** The updater has not evaluated it yet (R-O89). */
+  /** The updater has not evaluated the failure yet (R-O89). */
   | 'queued'
-  /** The updater had stopped, or evaluated it only after the monitor period. */
+  /** The updater had stopped, or evaluated the failure only after the monitor period. */
   | 'missed'
   /** The failure action is `continue`. */
   | 'ignored'

@@ -5,7 +5,7 @@ import { namedVersion, type TaskVersion, type VersionMap } from './task-versions
 import type { Period, SlotLane, TaskBar, UpdateViewModel } from './update-view.ts';
 
 export interface ChartRow {
-  /** The name of its only slot, or the numbers of its first and last batch. */
+  /** The name of the row's only slot, or the numbers of its first and last batch. A batch is `parallelism` slots. */
   readonly title: string | readonly [first: number, last: number];
   /** The bars of each of its slots. */
   readonly slots: readonly (readonly VersionBar[])[];
@@ -19,7 +19,7 @@ export interface ChartRow {
  */
 export interface VersionBar extends Period {
   readonly kind: 'running' | (typeof signs)[number];
-  /** Absent in the key's signs. */
+  /** Absent for the bars in the chart's legend that stand for a kind, and not for a version. */
   readonly version?: TaskVersion;
   /** For a failure: the task has never run. */
   readonly isAtStart?: boolean;
@@ -29,8 +29,9 @@ const signs = ['starting', 'monitor', 'failed', 'uncounted'] as const;
 const maxRows = 12;
 
 /**
- * @param update up to its end, so that the rows are the same at every moment
- * @param versions they replace the numbers that the update's own record has
+ * Returns the rows of the chart as it is at `now`.
+ * @param update the whole update, up to its end, so that the chart has the same rows at every moment
+ * @param versions the versions by task ID, which override the version numbers in `update`
  */
 export function chartRows(update: UpdateViewModel, now: number, versions: VersionMap): readonly ChartRow[] {
   const images: string[] = [];
@@ -48,7 +49,7 @@ export function chartRows(update: UpdateViewModel, now: number, versions: Versio
   }));
 }
 
-/** The chart's key: a running bar of each version, and then a bar for each other sign that is drawn. */
+/** The chart's legend: a running bar of each version, and then a bar for each other kind that is drawn. */
 export function keyOf(rows: readonly ChartRow[]): readonly VersionBar[] {
   const bars = rows.flatMap(({ slots }) => slots.flat()).sort((a, b) => a.from - b.from);
   const versions = groupsOf(bars, ({ version }) => version).map(
@@ -81,7 +82,7 @@ function barsOf(
   return bars;
 }
 
-/** One row for each slot, or else for each batch, or else for several batches. */
+/** One row for each slot. If that exceeds `maxRows`, one row for each batch, or for several batches. */
 function groupedLanes({
   lanes,
   passes: [pass],

@@ -1,4 +1,5 @@
-// Whether the tasks of a spec keep failing. A swarm settles even then, but those tasks never do.
+// Detects tasks that keep failing because of their spec. They never reach their desired state, so the check whether a
+// swarm has settled (unsettled.ts) skips them.
 
 import { findImage } from '../../../simulation/agent/local-images.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -17,8 +18,8 @@ import { isNeverPushed } from '../../observe/unpushed.ts';
 const failedStates: readonly TaskState[] = [TaskState.Complete, TaskState.Failed, TaskState.Rejected];
 
 /**
- * Whether there is a reason to fail and tasks have failed: one if they are bound to, and otherwise two in one
- * slot, since a single one may have been killed.
+ * Whether the spec can make tasks fail, and tasks with it have failed. One failure is enough if the image is known to
+ * be broken. Otherwise two in one slot are needed, because a single task may have been killed.
  */
 export function keepsFailing(led: LedSwarm, { serviceId, spec }: Pick<Task, 'serviceId' | 'spec'>): boolean {
   const { swarm, state } = led;
@@ -31,7 +32,7 @@ export function keepsFailing(led: LedSwarm, { serviceId, spec }: Pick<Task, 'ser
   return new Set(slots).size < slots.length || behavioursOf(swarm, spec).some(isBroken);
 }
 
-/** Whether anything but a fault can end a task. What a command or health check will do is not known beforehand. */
+/** Whether a task can end without a fault. A command or a health check counts, because its result is not known yet. */
 export function mayFail({ swarm, state }: LedSwarm, spec: TaskSpec): boolean {
   const { container, networks, attachment } = spec;
   if (networks.some(({ target }) => state.get('network', target) === undefined)) return true;

@@ -1,4 +1,4 @@
-// The probe of `has quorum`.
+// The probe (evaluator) of the condition `has quorum`, which holds while a leader reaches a majority of the managers.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { cachedUntilChange, leaderBlocker, whyNoQuorum } from '../../observe/blockers.ts';
@@ -9,7 +9,7 @@ import { inputsOf, type Probe } from './probe.ts';
 export function quorumProbe(swarm: Swarm): Probe {
   const read = (): string | undefined => leaderBlocker(swarm) ?? whyNoQuorum(swarm);
   const cached = cachedUntilChange(swarm, () => ({ reason: read(), managers: swarm.managers().length }));
-  // A daemon that shuts down stops its manager before the swarm notes any change.
+  // Skip the cache if the number of managers differs: a stopping daemon ends its manager before the cache is cleared.
   const reason = () => (cached().managers === swarm.managers().length ? cached().reason : read());
   return {
     inputs: inputsOf(ManagerChanges.of(swarm)),

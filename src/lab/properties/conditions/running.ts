@@ -1,4 +1,5 @@
-// The probe of `SERVICE.running`, and the start-up rule of the conditions that count containers or tasks.
+// The probe (evaluator) of the condition `SERVICE.running`, which counts running containers. Also `afterStartup`, which
+// keeps conditions that count containers or tasks from being evaluated while a new service starts.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -11,8 +12,8 @@ import type { ConditionOf } from './condition.ts';
 import { type ChangeSource, inputsOf, type Probe, type ProbeUse } from './probe.ts';
 
 /**
- * A container that is not healthy counts in whichever way is worse for the property. Where `within` limits an outage,
- * so does one whose program (`lab program`) is still starting.
+ * An unhealthy container is counted or left out, whichever is worse for the property. In an `always` property with
+ * `within`, the same applies to a container whose program (`lab program`) is still starting.
  */
 export function runningProbe(
   condition: ConditionOf<'running'>,
@@ -104,8 +105,8 @@ export interface StartupState {
 }
 
 /**
+ * Wraps a probe, so that it is unavailable for a new service until the condition is false or the service has converged.
  * Every service starts from zero, which must neither violate `never web.running < 2` nor satisfy `sometimes`.
- * The count of a new service is ignored until the condition is false, or the service has converged.
  */
 export function afterStartup(
   probe: Probe,
@@ -119,7 +120,7 @@ export function afterStartup(
   const state = saved ?? { kind: 'startup', hasStarted: hasRun(swarm, service) };
   return {
     ...probe,
-    // Any event may complete the convergence that it waits for.
+    // Until the service has started, evaluate the probe after every event, because any event may make it converge.
     inputs: state.hasStarted ? probe.inputs : undefined,
     state,
     endStartup: () => {

@@ -1,4 +1,5 @@
-// The comments at the top of an exported script, which say how to repeat its run.
+// Writes and reads the comments at the top of an exported script. They record what is needed to repeat its run in later
+// releases: the seed format (../seed-format.ts), and the races whose sides the seed decides.
 
 import { isSavedRace, type SavedRace, savedRaces } from '../../../simulation/model/races.ts';
 import { defaultSeed, legacySeed } from '../../../simulation/sim/seed.ts';
@@ -27,7 +28,7 @@ export function settingLines(plan: Plan): readonly string[] {
   return plan.seedFormat ? [lineByLine, seedFormatLine, [racesPrefix, ...races].join(' ')] : [lineByLine];
 }
 
-/** Makes a script that was exported without a seed format repeat its run. Any other script stays as it is. */
+/** Gives the seed its legacy suffix if the script was exported without a seed format. Other scripts are unchanged. */
 export function withRecordedSeed(script: string): string {
   const [first] = linesAfterHeader(script);
   return first === undefined
@@ -35,15 +36,15 @@ export function withRecordedSeed(script: string): string {
     : script.replace(first, (line) => line.replace(seedArgument, legacySeed));
 }
 
-/** Gives an exported script today's words. Any other script is the user's own program, and stays as it is. */
+/** Replaces old names of commands and conditions in an exported script. A user's own script is unchanged. */
 export function withCurrentWords(script: string): string {
   const isExport = script.split('\n').some((line) => [exportLine, lineByLine].includes(line.trim()));
   return isExport ? currentScript(script) : script;
 }
 
 /**
- * The saved races that the seed of an exported script decides; undefined for any other script. Releases 1.2 and 1.3
- * wrote the same text without a list, and such a script gets the races of 1.3.
+ * The races whose sides the seed of an exported script decides; undefined for any other script. Releases 1.2 and 1.3
+ * both wrote the seed format without a list of races, and such a script gets the races of 1.3.
  */
 export function recordedRaces(script: string): readonly SavedRace[] | undefined {
   const [first = '', second = ''] = linesAfterHeader(script);
@@ -52,7 +53,7 @@ export function recordedRaces(script: string): readonly SavedRace[] | undefined 
   return (seedArgument.exec(first)?.[0] ?? defaultSeed) === defaultSeed ? undefined : racesUpTo12;
 }
 
-/** Empty unless the script is an export. */
+/** The two lines after the fixed header. Empty unless the script is an export. */
 function linesAfterHeader(script: string): readonly string[] {
   const lines = script.split('\n', firstLines.length + 2).map((line) => line.trim());
   return firstLines.every((line, i) => lines[i] === line) ? lines.slice(firstLines.length) : [];

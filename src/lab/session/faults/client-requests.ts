@@ -1,5 +1,5 @@
-// The requests of a test's client as places for faults. It counts them, lets the injector act just before and after
-// each, and injects the faults that hit a request itself.
+// Ties faults to the Engine API requests of the client program under test. It counts the requests, lets the fault
+// injector act at a *place* (just before or after a given request), and injects the faults that hit a request itself.
 
 import { attemptFiber, type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import {
@@ -26,25 +26,25 @@ export interface SeenRequest extends Pick<Request, 'method' | 'target'> {
   readonly leader: string | undefined;
   readonly number: number;
   readonly route: string;
-  /** Its number among those of its route. */
+  /** The request's number among the requests with the same route, such as `GET /tasks`. */
   readonly numberInRoute: number;
 }
 
 export interface RequestHooks {
   /** Resumes the fibers that wait for a request, at once. */
   readonly wake: () => void;
-  /** Gets a fault that has hit a request as a comment of a script, and the number of the requests before it. */
+  /** Called when a fault hits a request, with a script comment about it and the number of requests before the fault. */
   readonly onFault: (comment: string, requests: number) => void;
 }
 
 export class ClientRequests {
-  /** Those that have reached an engine since faults began. */
+  /** The requests that have reached an engine since faults began. */
   readonly seen: SeenRequest[] = [];
   /** The faults that have hit a request. */
   readonly injected: RequestFault[] = [];
-  /** While the injector acts at a place that it has waited for: that place. */
+  /** The place that the injector has waited for. Set only while the injector acts there. */
   place: RequestPlace | undefined;
-  /** Kills the client. Undefined unless it is a program that is running. */
+  /** Kills the client. Undefined unless the client is a running program. */
   killProgram: (() => void) | undefined;
   readonly #session: Session;
   readonly #hooks: RequestHooks;
@@ -96,7 +96,7 @@ export class ClientRequests {
     throw new ConnectionLost();
   }
 
-  /** @returns false if the client has ended before that place */
+  /** Waits until the client reaches a place. @returns false if the client has ended before that */
   *waitFor(place: RequestPlace): Fiber<boolean> {
     const isReached = (): boolean =>
       this.#moment?.when === place.when && isNamed(this.#moment.request, place);
@@ -109,14 +109,14 @@ export class ClientRequests {
     this.#planned = faults;
   }
 
-  /** @returns the planned faults that have hit nothing by the end of the client */
+  /** Waits until all planned faults have hit, or the client has ended. @returns the faults that have hit nothing */
   *missed(): Fiber<readonly RequestFault[]> {
     const left = () => this.#planned.filter((fault) => !this.injected.includes(fault));
     yield* this.#wait(() => this.injected.length === this.#planned.length);
     return left();
   }
 
-  /** No more requests will come. */
+  /** Call it when no more requests will come. */
   end(): void {
     this.#haveEnded = true;
     if (this.areAwaited) this.#hooks.wake();
@@ -139,7 +139,10 @@ export class ClientRequests {
     return this.#planned.find((fault) => fault.kind === kind && isNamed(request, fault.request));
   }
 
-  /** The fault exposes the properties of the service that the request changes, and else those of its machine. */
+  /**
+   * Records a fault, and counts it as a test of the properties of the service that the request changes. If the request
+   * changes no service, the fault counts for the properties that depend on its machine.
+   */
   #record(fault: RequestFault, { machine, method, target, number }: SeenRequest, text: string): void {
     const { swarm, properties } = this.#session;
     const [, key] = /^\/services\/([^/]+)/.exec(method === 'GET' ? '' : plainPath(target)) ?? [];
@@ -157,8 +160,8 @@ function isNamed(request: SeenRequest, { number, route }: RequestName): boolean 
 }
 
 /**
- * Another writer: it reads the object of an update and writes it back, which gives it a new version.
- * @returns whether that has succeeded
+ * Acts as a competing writer: reads the object of an update request and writes it back, which gives it a new version.
+ * @returns whether the write has succeeded
  */
 function* rewrite(engine: Endpoint, update: string): Fiber<boolean> {
   const path = plainPath(update);

@@ -1,4 +1,4 @@
-// The requests that a program sends for itself: to the services that it needs, or as a proxy to its backends.
+// Sends *queries*: the requests that a container's program makes to its dependencies, or as a proxy to its backends.
 
 import { second } from '../../model/duration.ts';
 import type { Hop, HttpRequest, PortAnswer } from '../../model/networking/traffic.ts';
@@ -32,8 +32,8 @@ export function nextQueryId(
 }
 
 /**
- * Sends a query, for the first time or after 1, 3, 7... seconds (R-N13).
- * @returns false if its time is over, or its name does not resolve
+ * Sends a query, for the first time or as a retransmission after 1, 3, 7... seconds (R-N13).
+ * @returns false if the query has timed out, or the name of its destination does not resolve
  */
 export function sendQuery(
   context: AgentContext,
@@ -44,7 +44,7 @@ export function sendQuery(
   const { http, probe, upstream, sentAt } = query;
   const waited = Math.max(0, context.now() - sentAt);
   const left = (upstream?.timeout ?? queryTimeout) - waited;
-  // A proxy has to tell a slow backend from one to which it cannot connect.
+  // On a retransmission, a proxy asks for the connection to be confirmed, to tell a slow backend from a lost one.
   const confirm = upstream && waited > 0;
   const address = left > 0 ? requestFrom(context, state, { id, http, confirm, probe }, query) : undefined;
   if (address === undefined) return false;
@@ -54,7 +54,7 @@ export function sendQuery(
   return true;
 }
 
-/** Ends a query. Undefined if it has ended before, as with a late or duplicate response. */
+/** Ends a query and returns it. Undefined if it has already ended, as with a late or duplicate response. */
 export function takeQuery(context: AgentContext, { network }: AgentState, id: number): Query | undefined {
   const query = network.queries?.pending.get(id);
   if (query !== undefined) context.cancel(query.timer);
@@ -62,7 +62,7 @@ export function takeQuery(context: AgentContext, { network }: AgentState, id: nu
   return query;
 }
 
-/** Reports how far a client's request has come. If it fails, its last hop is the one that broke. */
+/** Reports a step on the route of a traced request. If the request fails, the last reported step gets the blame. */
 export function noteHop(context: AgentContext, http: HttpRequest | undefined, hop: Hop): void {
   if (http?.trace !== undefined) context.note({ kind: 'request.hop', ...http.trace, hop });
 }

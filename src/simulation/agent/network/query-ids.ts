@@ -1,4 +1,5 @@
-// The IDs of queries. They are negative, so that they never collide with a client's, and they hold the call depth.
+// The IDs of queries, the requests that a container's program makes to other services (queries.ts). They are negative,
+// so that they never collide with the ID of a client's request, and they encode how deeply the call is nested.
 
 /** The maximum depth of nested calls for one request. Without it, a dependency cycle would never end. */
 export const maxCallDepth = 8;

@@ -1,5 +1,5 @@
-// Follows one request from its client to a server and back. It follows one packet at a time: what duplicates do, and
-// retransmissions while the packet is still on its way or being served, is left out.
+// Follows one request from its client to a server and back, and records the steps for the network view. It follows one
+// packet at a time, and ignores duplicates, and retransmissions while the packet is still in flight or being served.
 
 import { backendsOf, isVirtualIp } from '../../../../simulation/agent/network/balancers.ts';
 import type { PathNote } from '../../../../simulation/agent/network/path-note.ts';
@@ -52,12 +52,12 @@ export class Exchange {
   /** The last place that the packet has reached. */
   #at: PathStop;
   #phase: 'request' | 'served' | 'reply' | 'lost' | 'done' = 'request';
-  /** The message on its way, and where it ends. `loss` is set once it is overdue. */
+  /** The message in flight, and its destination. `loss` is set once the message is overdue. */
   #flight: { readonly message: SentMessage; readonly end: PathStop; loss?: TraceStep } | undefined;
   /** The destination of the packet, which a balancer replaces. */
   #destination: Pick<Opening, 'address' | 'networkId' | 'port'>;
   #tunnel: TunnelPacket | undefined;
-  /** What the server has reported about the next request that it makes, and its own server about this one. */
+  /** The hop that the server has reported for its next outgoing request. `#hop` is the hop of this request itself. */
   #nextHop: Hop | undefined;
   #hop: Hop | undefined;
 
@@ -76,7 +76,7 @@ export class Exchange {
       add({ kind: 'dns', name, address, isVirtual: isVirtualIp(network, networkId, address) });
   }
 
-  /** A transmission that only repeats the one before it is left out. */
+  /** The steps so far. A retransmission that only repeats the steps of the previous transmission is left out. */
   get steps(): readonly TraceStep[] {
     const { client } = this.opening;
     const attempts = this.#attempts.map((items) =>
@@ -102,7 +102,7 @@ export class Exchange {
     this.#tunnel = undefined;
   }
 
-  /** Adds a request that the server makes for this one. @returns false if the server does not have this one */
+  /** Adds a request that the server makes for this one. @returns false unless `host` is serving this request now */
   adopt(host: string, call: Exchange): boolean {
     if (!this.#isAt(host) || this.#phase !== 'served') return false;
     call.#hop = this.#nextHop;
@@ -147,16 +147,16 @@ export class Exchange {
     if (message.due === undefined) this.#lose();
   }
 
-  /** Call it before each event: a message that was due earlier and has not arrived is lost. */
+  /** Marks the message in flight as lost if it is overdue. Call it before each event. */
   advance(now: number): void {
     if ((this.#flight?.message.due ?? now) < now && this.#flight?.loss === undefined) this.#lose();
   }
 
-  /** Call it before the message is handled. */
+  /** Records the arrival of the message in flight. Call it before the host handles the message. */
   arrive(body: PathMessage): void {
     if (this.#flight?.message.body !== body) return;
     const { end, loss } = this.#flight;
-    // It has waited for a frozen machine.
+    // The message was not lost after all, but has waited for a frozen machine.
     if (loss !== undefined) this.#items.pop();
     this.#flight = undefined;
     this.#at = end;
@@ -225,7 +225,7 @@ export class Exchange {
       balancerStop(host, daemon, networkId) ?? this.#at,
       isMesh ? { kind: 'mesh', service, port } : { kind: 'virtual-ip', service, address: virtualIp },
     );
-    // The node's own record of the task is all that is left of one that has stopped.
+    // If the task's container is gone, describe the task from this node's gossip record.
     const known = recordOf(daemon.network, backend.host)?.endpoints.find(
       (each) => each.taskId === taskId && each.networkId === networkId,
     );
@@ -257,7 +257,7 @@ export class Exchange {
     this.#phase = isAccepted ? 'served' : 'reply';
   }
 
-  /** A host that answers by itself has nothing on the port, or is a load balancer without a backend. */
+  /** Starts the reply. If no container got the request, records why: nothing listens, or a balancer has no backend. */
   #beginReply({ answer }: OverlayAnswer | PortAnswer): void {
     const last = this.#items.at(-1);
     if (!(last instanceof Exchange) && last?.kind === 'packet')
@@ -270,7 +270,7 @@ export class Exchange {
     const outer = {
       from: hostStop(this.#world, from).address,
       to: hostStop(this.#world, to).address,
-      // A machine that is off has no port of its own, and all nodes of a swarm use the same.
+      // Read the sender's port, because the receiver may be off. All nodes of a swarm use the same port.
       port: overlayPortOf(this.#world.stateOf(from)),
     };
     if (body.kind === 'overlay.request') {

@@ -1,4 +1,4 @@
-// The places of the network view, as a world has them now.
+// Builds the *stops* of the network view from the current world: the hosts, balancers and containers a request passes.
 
 import { isOnMachine } from '../../../../simulation/agent/config.ts';
 import type { Container } from '../../../../simulation/agent/container.ts';
@@ -34,7 +34,7 @@ export function balancerStop(host: string, { network }: AgentState, id: string):
   return { kind: 'balancer', host, network: overlayName(known), address };
 }
 
-/** A container on each of its overlay networks, or once without one. */
+/** Returns a stop for each overlay network of a container, or one stop without a network if it has none. */
 export function placesOf(
   host: string,
   daemon: AgentState,
@@ -52,7 +52,7 @@ export function placesOf(
   return stops.length > 0 ? stops : [stop];
 }
 
-/** A container on a network, or else at one of its other places in the map. Undefined if the host does not have it. */
+/** A container's stop on a network, or else its last stop. Undefined if the host does not have the container. */
 export function stopOn(
   world: SwarmWorld,
   host: string,
@@ -63,6 +63,6 @@ export function stopOn(
   const container = daemon?.containers.get(key);
   if (daemon === undefined || container === undefined) return undefined;
   const stops = placesOf(host, daemon, container);
-  // The first can be on `ingress`, which a container never uses by itself.
+  // Fall back to the last stop, because the first can be on `ingress`, from which a container never sends requests.
   return stops.find(({ network }) => network?.id === networkId) ?? stops.at(-1);
 }

@@ -1,8 +1,8 @@
-// What a picture shows of several requests at once: which of them, and which steps of each.
+// Summarizes several requests for the network view: selects the requests to draw, and the steps to draw of each.
 
 import { isSuccess, type RequestTrace, type TraceStep, type TunnelPacket } from './network-view.ts';
 
-/** The requests from a time on. If a client has asked for the same again, only its latest command counts. */
+/** The requests since the time `from`. Of several commands with the same client and target, only the latest counts. */
 export function requestsSince(all: readonly RequestTrace[], from: number): readonly RequestTrace[] {
   const recent = all.filter(({ at }) => at >= from);
   return recent.filter(({ client, target, source }) => {
@@ -15,14 +15,14 @@ export function hasFailed({ outcome }: RequestTrace): boolean {
   return outcome !== undefined && !isSuccess(outcome);
 }
 
-/** The last one that failed, as in `lab explain request`. Otherwise the last, and if possible one with a tunnel. */
+/** The request to draw: the last that failed, as in `lab explain request`, or the last with a tunnel, or the last. */
 export function mainRequest(all: readonly RequestTrace[]): RequestTrace | undefined {
   const ordered = all.toSorted((a, b) => a.lastAt - b.lastAt);
   const hasTunnel = ({ steps }: RequestTrace) => steps.some(({ kind }) => kind === 'tunnel');
   return ordered.findLast(hasFailed) ?? ordered.findLast(hasTunnel) ?? ordered.at(-1);
 }
 
-/** The way there. A reply takes the same way back, and is left out unless it is lost. */
+/** The steps from the client to the server. A reply takes the same way back, and is left out unless it is lost. */
 export function outboundSteps(steps: readonly TraceStep[]): readonly TraceStep[] {
   return steps.filter((step, i) => {
     const isReply = step.kind === 'reply' || (step.kind === 'tunnel' && step.isReply);
@@ -46,11 +46,11 @@ export function packetAddresses(
 export interface OutcomeLine {
   /** Such as `✓ 5 × client → shop.example:80 → web.1`. */
   readonly title: string;
-  /** One of the requests that it stands for. */
+  /** One of the requests that the line stands for. */
   readonly request: RequestTrace;
 }
 
-/** A line for the requests with the same client, target, task and outcome. */
+/** Returns one line for each group of requests with the same client, target, task and outcome. */
 export function outcomeLines(requests: readonly RequestTrace[]): readonly OutcomeLine[] {
   const groups = new Map<string, { readonly request: RequestTrace; readonly count: number }>();
   for (const request of requests) {
@@ -63,7 +63,9 @@ export function outcomeLines(requests: readonly RequestTrace[]): readonly Outcom
   }));
 }
 
-/** It ends with the task that has answered, or that was chosen to. */
+/**
+ * Such as `client → shop.example:80 → web.1`. The task is the one that answered, or was chosen for a failed request.
+ */
 function routeText(request: RequestTrace): string {
   const { client, target, steps } = request;
   const task = hasFailed(request)
