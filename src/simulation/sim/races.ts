@@ -1,5 +1,5 @@
-// A race is a place where real programs compete, and the simulation would otherwise have one fixed order. This
-// file decides which side a run takes, and remembers the races that it has met.
+// A race is a place where the timing of real programs decides between two outcomes, its harmless and its harmful side.
+// This file decides which side a run takes, and records each time that the run reaches a race (a *meeting*).
 
 import type { Ratio } from './fault.ts';
 
@@ -11,7 +11,7 @@ export interface Race {
   readonly stream?: string;
   /** With this seed, chance never picks the harmful side. */
   readonly harmlessSeed?: string;
-  /** Set where the sides differ, but neither does harm. The run then has not met the race. */
+  /** Set at a place where the sides differ, but neither does harm. No meeting is recorded there. */
   readonly isHarmlessHere?: true;
 }
 
@@ -65,7 +65,7 @@ export class Races {
     return mode === 'random' ? isHarmfulByChance : mode === 'always';
   }
 
-  /** As `sideOf`, and records the meeting. */
+  /** Records a meeting. @returns whether the run takes the harmful side */
   meet(place: Omit<RaceMeeting, 'isHarmful'>, isHarmfulByChance: boolean): boolean {
     const meeting = { ...place, isHarmful: this.sideOf(place.name, isHarmfulByChance) };
     this.#met = [...this.#met.filter((each) => !isAlike(each, meeting)), meeting];
@@ -77,7 +77,7 @@ export class Races {
     if (!this.#byChance.includes(name)) this.#byChance = [...this.#byChance, name];
   }
 
-  /** The names given to `noteChance`. With the mode `never` for one of them, the run would differ. */
+  /** The races that have changed the run (`noteChance`). With the mode `never` for one, the run would differ. */
   get byChance(): readonly string[] {
     return this.#byChance;
   }

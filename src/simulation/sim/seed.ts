@@ -1,7 +1,6 @@
-// The two ways in which a seed decides a run. With the suffix `@1.1`, the streams of a seed are correlated, and the
-// timers of a new swarm run in step. One such run is a fair example, but a series of them is no fair sample.
-// Stored files without a `seedFormat` need the suffix to repeat their runs. Seed 1 always runs that way, because the
-// lessons and the manual describe its runs.
+// Tells legacy seeds from ordinary ones. A legacy seed ends in `@1.1`, and repeats the runs of files that were saved
+// without a `seedFormat`. Its random streams are correlated, and the timers of a new swarm run in step, so a series of
+// such runs is a biased sample. Seed 1 is always a legacy seed, because the lessons and the manual describe its runs.
 
 export const defaultSeed = '1';
 
@@ -16,7 +15,7 @@ export function legacySeed(seed: string): string {
   return seed === defaultSeed ? seed : seed + legacySuffix;
 }
 
-/** The seed without the suffix, as the release that saved it has reported it. */
+/** Removes the legacy suffix, which gives the seed as an older release printed it. */
 export function plainSeed(seed: string): string {
   return seed.endsWith(legacySuffix) ? seed.slice(0, -legacySuffix.length) : seed;
 }

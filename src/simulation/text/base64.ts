@@ -1,12 +1,12 @@
-// `base64`.
+// The encoding and decoding of the `base64` command.
 
 import { decodeBase64, encodeBase64 } from '../model/encoding/base64.ts';
 import { fromBytes, toBytes } from './text.ts';
 
 /**
- * Encodes the next part of the input, which is empty at the end.
- * @param width of a line; 0 for one line without a newline
- * @param progress `previous` holds the bytes that did not fill four lines or four digits
+ * Encodes the next part of the input. Call it with an empty `text` at the end, to flush the remaining bytes.
+ * @param width the length of an output line; 0 for one line without a newline
+ * @param progress `previous` carries over the bytes that did not fill a group of four lines (with width 0, four digits)
  */
 export function encodePart(text: string, width: number, progress: { previous?: string }): string {
   const bytes = (progress.previous ?? '') + toBytes(text);

@@ -3,17 +3,17 @@
 import { ToolFailure, unsupported } from './failure.ts';
 import { parseSize } from './options.ts';
 
-/** Every read is taken to fill its block. */
+/** The parsed operands of `dd`. The simulation assumes that every read returns a full block. */
 export interface Copy {
-  /** Undefined: standard input or output. */
+  /** The input and output files. Undefined for standard input or output. */
   readonly from: string | undefined;
   readonly to: string | undefined;
-  /** This and the next two are bytes. */
+  /** `block`, `skip` and `count` are in bytes. */
   readonly block: number;
   readonly skip: number;
   readonly count: number;
   readonly appends: boolean;
-  /** It ends only when its output has reached the disk. */
+  /** Whether `dd` exits only when its output has reached the disk. */
   readonly syncs: boolean;
   readonly status: string | undefined;
 }
@@ -33,7 +33,7 @@ export function parseCopy(operands: readonly string[]): Copy {
     if (!/^(?:if|of|bs|count|skip)$/.test(name))
       flags.push(...value.split(',').map((flag) => `${name}=${flag}`));
   }
-  // Each of the two alone writes into the middle of a file, or does nothing.
+  // `dd` appends only with both flags. Either flag alone is rejected as unsupported.
   const appends = appendFlags.every((flag) => flags.includes(flag));
   const known = [...syncFlags, ...otherFlags, ...(appends ? appendFlags : [])];
   const unknown = flags.find((flag) => !known.includes(flag));

@@ -1,4 +1,4 @@
-// The devices that never end.
+// The endless input devices: `/dev/zero`, `/dev/random` and `/dev/urandom`.
 
 import { textOfCodes } from '../model/encoding/bytes.ts';
 
@@ -11,9 +11,9 @@ export function sourceOf(path: string): DeviceSource | undefined {
 const minLength = 4_096;
 
 /**
- * The next bytes, one character each (model/encoding/bytes.ts). Reads grow with the position, so that a short
- * one is cheap and a reader that keeps searching for a newline needs linear time. Every power of two is the
- * end of a read.
+ * Returns the next bytes of a device, one character each (model/encoding/bytes.ts). The chunks grow with the position,
+ * so that a short read is cheap, and a reader that keeps searching for a newline needs linear time. No chunk crosses a
+ * power of two above `minLength`.
  * @param position how many bytes were read before
  * @param random a uniform integer in [0, bound); called once
  */

@@ -1,4 +1,4 @@
-// `echo` and `printf`.
+// The output of `echo` and `printf`, for the simulated bash and for the shell in containers.
 
 import { readEscapes } from './escapes.ts';
 import {
@@ -14,8 +14,8 @@ import {
 import { fromBytes, toBytes } from './text.ts';
 
 /**
- * @param readsEscapes whether it does so without `-e`
- * @param literalEscapes the characters before which a backslash stays
+ * @param readsEscapes whether `echo` interprets backslash escapes even without `-e`
+ * @param literalEscapes the characters that form no escape, so that a backslash before them is printed
  */
 export function echoText(args: readonly string[], readsEscapes = false, literalEscapes = ''): string {
   const count = [...args, ''].findIndex((arg) => !/^-[neE]+$/.test(arg));
@@ -32,9 +32,9 @@ export interface PrintfDialect {
   readonly bits: number;
   /** Whether `\c` in the format ends the output, as it does in the argument of `%b`. */
   readonly stopsInFormat: boolean;
-  /** Reports an argument that is not a number, and returns the text to use. @param start its part that is one */
+  /** Reports an argument that is not a number, and returns the text to use. @param start its numeric prefix */
   readonly onInvalidNumber: (word: string, start: string) => string;
-  /** Reports a conversion that ends the output. @param rest the format from its `%` on */
+  /** Reports an invalid conversion, after which nothing is printed. @param rest the format from its `%` on */
   readonly onInvalidFormat: (rest: string) => void;
   /** Converts an argument by a type that C does not have, such as `q` or `(%F)T`. Undefined for an invalid type. */
   readonly convert?: (type: string, word: string) => string | undefined;
@@ -114,7 +114,7 @@ class Printer {
     return pattern.exec(start === word ? word : this.#dialect.onInvalidNumber(word, start))?.slice(1) ?? [];
   }
 
-  /** Beyond 64 bits, the nearest value that fits. */
+  /** Takes an integer argument. A value that does not fit into 64 bits becomes the nearest one that does. */
   #integer(isSigned: boolean): bigint {
     const [sign, digits = '0'] = this.#number(integerPattern);
     const size = BigInt(digits.replace(/^0(?=\d)/, '0o'));
@@ -131,7 +131,7 @@ class Printer {
   }
 }
 
-/** The format is used again while arguments remain. @throws ToolFailure */
+/** Returns the output of `printf`, which reuses the format while arguments remain. @throws ToolFailure */
 export function printfText(format: string, args: readonly string[], dialect: PrintfDialect): string {
   const printer = new Printer(args, dialect);
   while (printer.print(format) && printer.rest.length > 0 && printer.rest.length < args.length);

@@ -1,5 +1,5 @@
-// The counterexample of a campaign: the smallest fault schedule under which the user's workload still fails in
-// the same way.
+// Shrinks a failed run of a campaign (many runs of a user's test under injected faults) to a counterexample: the
+// smallest fault schedule under which the test still fails in the same way.
 
 import { isLasting } from '../../lab/observe/cause/outage-causes.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
@@ -35,23 +35,23 @@ export function failedRunOf(outcome: SeedOutcome): FailedRun | undefined {
   return { seed: replaySeed(outcome), schedule: parseSchedule('schedule', schedule), failure };
 }
 
-/** The number of events that shrinking one counterexample may take. Trying it with other seeds may take as many. */
+/** How many events may be simulated to shrink one counterexample. Its reruns with other seeds get the same budget. */
 export const eventBudget = 1_500_000;
 
-/** Awaited before each further run, with the number of events simulated so far. False keeps the best result so far. */
+/** Awaited before each run, with the events simulated so far. False ends the search with its best result so far. */
 export type MayContinue = (events: number) => Promise<boolean> | boolean;
 
 export interface ShrunkCounterexample extends Counterexample {
   /** The failing schedules that shrinking went through before this one, smallest first. */
   readonly larger: readonly FaultSchedule[];
-  /** The only property that was monitored in the runs that shrank it. Undefined if all were. */
+  /** The only property that was monitored during shrinking. Undefined if all properties were monitored. */
   readonly focus: string | undefined;
 }
 
 /**
- * Shrinks with only the violated property, which is much faster, and confirms the result with all. If another
- * property then fails first, or the violation depends on the others, it shrinks with all.
- * @returns undefined if the run does not fail in the same way again, as after its files have changed
+ * Shrinks a failed run while monitoring only the violated property, which is much faster, and confirms the result with
+ * all properties. If that does not fail in the same way, it shrinks again and monitors all properties.
+ * @returns undefined if the run does not fail in the same way again, for example because its files have changed
  */
 export async function counterexampleOf(
   subject: TestDefinition,
@@ -88,7 +88,7 @@ export async function counterexampleOf(
       );
       events += checked.run.session.swarm.world.handled;
       limit ??= eventLimitOf(checked);
-      // With `by`, the test is about the loss of whole zones, so a counterexample is not shrunk to a part of one.
+      // With `scope.by`, the test is about the loss of whole zones, so shrinking never splits a zone.
       zones ??= subject.scope?.by === undefined ? [] : checked.run.session.faults.zones;
       const { broken } = checked;
       if (broken === undefined && until === 0) lengths.set(scheduleText(endless), lengthOf(checked.run));
@@ -127,7 +127,7 @@ export async function confirm(
     : undefined;
 }
 
-/** Runs a counterexample once more, and records its `races`, and in `hit` which service ran on each target machine. */
+/** Reruns a counterexample to fill in its `races`, and its `hit`: which service ran on each target machine. */
 export async function withMeaning(
   subject: TestDefinition,
   saved: SavedCounterexample,

@@ -4,8 +4,8 @@ import { distinctBy } from '../../lab/base/groups.ts';
 import { type SeedOutcome, violationsOf } from './outcome.ts';
 
 /**
- * The first seed that broke each property or assertion. Seeds that failed only because a fault hit the machine
- * on which the script runs say little about the swarm: one stands for each such machine, and comes last.
+ * Returns the first seed that violated each property or assertion. A seed that failed only because a fault hit the
+ * machine that runs the script says little about the swarm. Only one such seed is kept per machine, and it comes last.
  * @param outcomes in the order of their seeds
  */
 export function firstFailures(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
@@ -14,7 +14,7 @@ export function firstFailures(outcomes: readonly SeedOutcome[]): readonly SeedOu
   return [...firsts.filter(failsInSwarm), ...firsts.filter((each) => !failsInSwarm(each))];
 }
 
-/** As `firstFailures`, but one seed stands for all properties that a cause of the whole swarm breaks. */
+/** Like `firstFailures`, but keeps only one seed for a cause that violates many properties, such as a lost quorum. */
 export function firstOfEachCause(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
   return distinctBy(firstFailures(outcomes), causeKey);
 }
@@ -28,7 +28,7 @@ function failureKey({ broken }: SeedOutcome): unknown {
   return broken?.ownMachine ?? [broken?.property, broken?.location];
 }
 
-/** Equal for seeds that lack the quorum, or whose tasks wait for the same machines. Any other seed has its own. */
+/** Seeds share a key if all lack a quorum, all wait for an election, or their tasks wait for the same machines. */
 function causeKey(outcome: SeedOutcome): unknown {
   const violation = violationsOf(outcome).find(({ property }) => property === outcome.broken?.property);
   if (

@@ -1,4 +1,5 @@
-// What the faults of a campaign have left out, and so what it could not have found.
+// Finds the gaps of a campaign: the machines, kinds of fault and combinations that its injected faults did not cover. A
+// property's *limit* is the longest outage that it allows.
 
 import { count, listOf } from '../../lab/base/wording.ts';
 import { allowanceOf, limitsOutages, reactionTime } from '../../lab/properties/result.ts';
@@ -13,7 +14,7 @@ export interface Inventory {
   readonly machines: readonly string[];
   readonly managers: readonly string[];
   readonly domains: readonly (readonly [label: string, machines: readonly string[]])[];
-  /** The machines that cannot be told apart, and the kinds of fault to inject. A stored shard may lack it. */
+  /** Groups of interchangeable machines, and the kinds of fault to inject. Older saved results may lack both. */
   readonly classes?: readonly (readonly string[])[];
   readonly kinds?: readonly FaultKind[];
 }
@@ -21,14 +22,14 @@ export interface Inventory {
 /** What the faults of a campaign have left out. Part of the JSON summary. */
 export interface Gaps {
   readonly neverHit: readonly string[];
-  /** The machines that faults hit, but that no crash kept off for longer than every limit. */
+  /** The machines that had faults, but no crash that lasted longer than the limit of every property. */
   readonly neverLostForLong: readonly string[];
   readonly kindsNotTried: readonly FaultName[];
   /** Zones and racks that never failed as a whole. */
   readonly neverLost: readonly string[];
   /** The properties whose limit is at least as long as the longest fault. */
   readonly notOutlasted: readonly string[];
-  /** The properties that applied during no fault. */
+  /** The properties that were never in force during a fault. */
   readonly withoutFault: readonly string[];
   /** Microseconds. */
   readonly longestFault: number;
@@ -103,10 +104,7 @@ function hitAt(faults: readonly ScheduledFault[], time: number): ReadonlySet<str
 
 const maxListed = 12;
 
-/**
- * One line for each thing, besides its caveats, that the campaign could not have found, with the option that
- * adds it.
- */
+/** Returns a report line for each gap in machines, fault kinds or concurrency, with the option that would close it. */
 export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[] {
   const { neverHit, neverLostForLong, kindsNotTried, mostAtOnce, hitQuorum } = gaps;
   const more = [

@@ -1,5 +1,6 @@
-// Repeats a failed run with other seeds, to tell a rare timing from a certain failure. Each rerun has the same
-// situation (situation.ts), and only failures with the same cause are counted.
+// Repeats a failed run with other seeds, to tell a rare timing from a certain failure. Its *odds* are how many of those
+// seeds fail with the same cause. Another seed places the tasks elsewhere, so each rerun moves the faults to machines
+// with the same roles and tasks, which is called the same *situation* (situation.ts).
 
 import { compareStrings } from '../../lab/base/wording.ts';
 import { withNeeds } from '../../lab/observe/addresses.ts';
@@ -26,14 +27,14 @@ import { openOutageOf } from '../run/violation-causes.ts';
 import { eventBudget, type MayContinue } from './counterexample.ts';
 import { Aim, type Hit, lastRound, type Placement, placementOf, situationOf } from './situation.ts';
 
-/** How many seeds may be tried in order to find those with the situation. */
+/** How many seeds may be tried in order to find `maxSeeds` seeds that have the same situation. */
 const maxTriedSeeds = 100;
 const maxSeeds = 20;
 /** If this many seeds all fail, no more are tried. */
 const certainSeeds = 10;
 /**
- * A placement is read this long after the start of a fault, in a run without that fault. A fault often comes together
- * with a command, and only then has an update chosen which task it stops, and where the new task runs.
+ * The placement of tasks is read this long after a fault's start, in a run without that fault. A fault often comes
+ * together with a command, and an update needs a moment to choose which task it stops, and where the new task runs.
  */
 const lookahead = second;
 
@@ -51,7 +52,7 @@ interface Rerun {
   readonly hasMoved?: boolean;
 }
 
-/** Runs a failed test with other schedules and seeds, and makes no run twice. */
+/** Runs a failed test with other schedules and seeds, and caches the results. */
 export class Reruns {
   readonly #subject: TestDefinition;
   #original: CheckedFailure;
@@ -81,7 +82,7 @@ export class Reruns {
     this.seeds = subject[skippedSteps]?.includes('odds') ? [] : seedsOtherThan(this.#seed, maxTriedSeeds);
   }
 
-  /** @param schedule its faults hit what they would hit with the original seed */
+  /** @param schedule the faults for the original seed, which are moved to the equivalent machines of `seed` */
   async run(schedule: FaultSchedule, seed: string): Promise<Rerun> {
     const key = cacheKey(schedule, seed);
     const rerun = this.#reruns.get(key) ?? (await this.#simulate(schedule, seed));
@@ -100,7 +101,7 @@ export class Reruns {
     );
   }
 
-  /** Undefined if no other seed could be counted, as for a recording. */
+  /** Counts the other seeds that fail in the same way. Undefined if none counts, as for a recorded workload. */
   async odds(schedule: FaultSchedule, mayContinue: MayContinue): Promise<Odds | undefined> {
     const reruns: Rerun[] = [];
     const countOf = (outcome: Rerun['outcome']) => reruns.filter((each) => each.outcome === outcome).length;
@@ -155,7 +156,7 @@ export class Reruns {
   /** The schedule that has the same situation with another seed; undefined if there is none. */
   async #aim(schedule: FaultSchedule, seed: string): Promise<FaultSchedule | undefined> {
     const faults: ScheduledFault[] = [];
-    // A search forces races, which would hide how rare they are. Only a history is no matter of chance.
+    // A forced race would hide how rare the failure is, so drop it, unless the swarm's history decides its side.
     const kept = schedule.races?.filter(
       ({ name, mode }) => mode !== 'always' || races[name].history !== undefined,
     );
@@ -177,7 +178,7 @@ export class Reruns {
     return aimed;
   }
 
-  /** What the faults that start at `time` would find, after the earlier faults of the schedule. */
+  /** Where the tasks are shortly after `time`, in a run with only the faults that start before `time`. */
   async #placement(schedule: FaultSchedule, seed: string, time: number): Promise<Placement> {
     const until = time + lookahead;
     const earlier = { ...schedule, faults: schedule.faults.filter(({ start }) => start < time), until };
@@ -194,7 +195,11 @@ export class Reruns {
     return placement;
   }
 
-  /** Two outages can be in different phases when their limit ends. Only then are they followed to their ends. */
+  /**
+   * Whether a rerun has failed for the same cause as the original. A run stops when an outage exceeds its time limit,
+   * and equal outages can be in different phases then. So if the causes differ, both outages are simulated to their
+   * ends, and compared again.
+   */
   async #hasSameCause(found: CheckedFailure): Promise<boolean> {
     const { checked, failure, outage } = this.#original;
     if (!isSameFailure(found.failure, failure)) return false;
@@ -209,7 +214,7 @@ export class Reruns {
   }
 }
 
-/** The service of the cause, or else of the property, and the services that it needs. */
+/** The service that caused the failure, or else the service of the violated property, with its dependencies. */
 function servicesThatMatter(found: CheckedFailure): readonly string[] {
   const { checked, failure } = found;
   const { swarm, properties } = checked.run.session;

@@ -1,4 +1,5 @@
-// The file of `--regressions`, and of the same option of `plans`: counterexamples that every later search runs first.
+// Reads and writes the regressions file: the counterexamples (seeds and faults of failed runs) that later tests replay
+// first. It is named by `--regressions`, or by the same option of `plans` in swarmlab/testing.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
@@ -32,14 +33,14 @@ export class Regressions {
   readonly #set: Pick<Regression, 'set'>;
   /** The option and the path, for messages. */
   readonly #name: string;
-  /** As they were when the file was opened. */
+  /** The entries that the file had when it was opened. */
   readonly #entries: readonly Regression[];
   /** The entries that `saveDraft` has added, and that have yet to be replaced. */
   #drafts: readonly SavedCounterexample[] = [];
 
   /**
-   * @param set the settings of the test, which its new entries get
-   * @throws ScenarioFailure if the file is something else, or cannot be written
+   * @param set the test's `--set` values, which are saved with each new entry
+   * @throws ScenarioFailure if the file is not a regressions file, or cannot be written
    */
   constructor(path: string, workload: string, set: readonly string[] = [], option = '--regressions') {
     this.#set = set.length === 0 ? {} : { set };
@@ -60,7 +61,7 @@ export class Regressions {
     return this.#entries.length > 0 && this.own.length === 0;
   }
 
-  /** Saves a counterexample before it is shrunk, in case the process is killed. An error is left to `save`. */
+  /** Saves a counterexample before it is shrunk, in case the process is killed. It ignores file errors. */
   saveDraft(found: SavedCounterexample): void {
     if (this.#file.isStream) return;
     try {
@@ -71,8 +72,8 @@ export class Regressions {
   }
 
   /**
-   * Saves counterexamples in the place of the drafts of their properties.
-   * @returns how many were new, counting the drafts that stay
+   * Saves counterexamples, and removes the drafts that have the same properties.
+   * @returns the number of new entries, including the drafts that stay
    * @throws ScenarioFailure if the file cannot be written, or has been damaged meanwhile
    */
   save(found: readonly SavedCounterexample[]): number {
@@ -91,7 +92,10 @@ export class Regressions {
     this.#drafts = this.#drafts.filter((draft) => !withdrawn.includes(draft));
   }
 
-  /** Reads the file again, because another process may have added entries. @returns those of `found` that were new */
+  /**
+   * Removes and adds entries. It reads the file again first, because another process may have added entries.
+   * @returns the counterexamples of `found` that were new
+   */
   #replace(
     removed: readonly SavedCounterexample[],
     found: readonly SavedCounterexample[],

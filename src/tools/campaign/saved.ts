@@ -43,16 +43,16 @@ export interface SavedCounterexample extends RunIdentity, Pick<FaultScope, 'targ
    * For each machine or zone that the faults hit, a service that ran there and that the property depends on.
    */
   readonly hit?: Readonly<Record<string, string>>;
-  /** The saved races whose harmful side the run took. A replay takes the harmless side of the others. */
+  /** The races whose harmful side the run took. A replay takes the harmless side of the other `savedRaces`. */
   readonly races?: readonly SavedRace[];
-  /** The settings of the test that has found it. */
+  /** The `--set` values of the test that found the counterexample. */
   readonly set?: readonly string[];
   /** With `workers`, the size of the swarm that `plans` has generated. */
   readonly managers?: number;
   readonly workers?: number;
 }
 
-/** The settings of a counterexample that a test lacks. The test's own value of a setting wins, because it may be a fix. */
+/** The `--set` values of a counterexample that the test lacks. The test's own value wins, because it may be a fix. */
 export function lackingSettings(
   { set = [] }: Pick<SavedCounterexample, 'set'>,
   own: readonly string[] = [],
@@ -82,7 +82,7 @@ export function servicesHit({ run, hits }: CheckedRun, property: string): Readon
   );
 }
 
-/** The member `races` of the counterexample of a run that has taken these sides. */
+/** Builds the `races` member of a saved counterexample from the sides of races that its run took. */
 export function harmfulRaces(sides: readonly SideTaken[]): Pick<SavedCounterexample, 'races'> {
   const races = savedRaces.filter((name) =>
     sides.some((side) => side.name === name && (side.isHarmful || side.isIncidental)),
@@ -113,7 +113,7 @@ export function withSelectors(
 
 type AimedFaults = Pick<SavedCounterexample, 'faults' | 'hit'>;
 
-/** Puts zones in the place of their machines. */
+/** Replaces the machines of each lost zone with the zone's label, both in `faults` and in `hit`. */
 function withZones(
   { faults: given, hit: byMachine = {} }: AimedFaults,
   lost: readonly LostZone[],

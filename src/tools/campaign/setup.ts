@@ -18,10 +18,10 @@ import { type CampaignOptions, type CampaignSpec, subjectOf } from './spec.ts';
 export interface PreparedCampaign {
   readonly spec: CampaignSpec;
   readonly files: WorkloadFiles;
-  /** It shares the deployments of a project with the baseline. */
+  /** The test to run. It reuses the deployments of a project from the baseline, the run without faults. */
   readonly subject: TestDefinition;
   readonly windows: Windows;
-  /** The part of the summary line that all shards share. Its `campaign` is a hash of the release, files and options. */
+  /** The fields of the `--json` summary that all shards share. `campaign` hashes the release, files and options. */
   readonly record: Pick<RunRecord, 'campaign' | 'file' | 'test' | 'guesses' | 'addresses'>;
 }
 
@@ -36,7 +36,7 @@ export async function prepareCampaign(
 ): Promise<PreparedCampaign> {
   const name = file ?? stack.swarm ?? '';
   const { spec: source, files } = readSource(file, stack);
-  // The workload of a stack states the given properties itself.
+  // The workload of a stack file declares `given.properties` itself.
   const opened = openSource(source, files, /* watchdog */ true);
   const { subject, deployments } = opened;
   const test = { ...subject(given.properties), invariants: given.invariants };
@@ -66,7 +66,7 @@ export async function prepareCampaign(
   return { spec, files, subject: subjectOf(spec, files, opened), record, windows: baseline.windows };
 }
 
-/** A hash of a source that does not depend on where its file is. */
+/** Hashes a campaign's workload, project and `--set` values. The location of the file does not count. */
 export function sourceHash(spec: SourceSpec): string {
   const { workload, project, set } = spec;
   const content = workload && { ...workload, file: undefined, engine: optionsOf(spec)?.engine };

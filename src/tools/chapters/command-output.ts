@@ -1,4 +1,4 @@
-// Shortens what a command has printed to the part that a chapter shows.
+// Shortens the output of a command for a chapter (a captioned section of a run, see record.ts).
 
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { tableLines } from './table.ts';
@@ -6,7 +6,7 @@ import { tableLines } from './table.ts';
 const maxLines = 10;
 const unlistedFields: readonly string[] = ['id', 'slot', 'message', 'labels'];
 
-/** @param isReceipt whether the output only confirms a change, with an ID or with progress. Its last sentence is kept */
+/** @param isReceipt whether the output only confirms a change. If so, only its last line of several words is kept */
 export function shortOutput(
   warnings: string,
   printed: string | readonly unknown[],

@@ -1,4 +1,5 @@
-// The entries of a chapter: its commands, checks and tasks, and those events of the timeline that no command states.
+// The entries that a chapter (a captioned section of a run, see record.ts) lists: its commands, checks and task
+// changes, and selected events of the swarm, such as faults and elections.
 
 import type { SwarmEvent } from '../../lab/observe/timeline/swarm-event.ts';
 import type { Chapter, SavedEntry } from '../../lab/session/plan/narration.ts';

@@ -1,4 +1,5 @@
-// Lays out the state at the end of a chapter as tables with notes, for the terminal and the saved page.
+// Lays out the swarm's state at the end of a chapter (a captioned section of a run, see record.ts) as tables with
+// notes, for the terminal and the HTML page. The main table has a column for each machine, and a row for each service.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import {
@@ -96,12 +97,12 @@ export function figuresOf(
   return [{ table, notes }, ...(showsLog ? [logFigure(picture, t)] : [])];
 }
 
-/** A node that is marked down has not been told to stop its containers. */
+/** Whether a task counts as running. A stopping task does if its node is marked down, and so got no order to stop. */
 function keepsRunning(state: TaskViewModel['state'], belief: MachineViewModel['belief']): boolean {
   return state === 'running' || (state === 'stopping' && belief === 'down');
 }
 
-/** Counts what the cells show, which mark a task that is stopping. The view model counts that task too. */
+/** Counts the tasks that the table shows as running. The view model's count also includes the stopping tasks. */
 function runningCount({ machines }: Picture, { id }: ServiceViewModel, swarm: number): number {
   return machines
     .filter((machine) => machine.swarm === swarm)
@@ -121,7 +122,7 @@ function highest<T>(items: readonly T[], max: number, score: (item: T) => number
     .map(({ item }) => item);
 }
 
-/** The machines of one side of a partition are adjacent. */
+/** Chooses the machines to draw, preferring the leader, then faulty and changed machines. Sorted by partition side. */
 function machinesThatMatter(picture: Picture, before: Picture | undefined): readonly MachineViewModel[] {
   const earlier = new Map(before?.machines.map((machine) => [machine.name, machine]));
   return highest(picture.machines, maxDetailedMachines, (machine) => {

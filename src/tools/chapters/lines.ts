@@ -1,4 +1,5 @@
-// Turns the entries of a chapter into lines in the reader's language, for the terminal and both pages.
+// Turns the entries of a chapter (a captioned section of a run, see record.ts) into lines in the reader's language, for
+// the terminal, the HTML page and the playground.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { plain } from '../../lab/base/sentence.ts';
@@ -9,7 +10,7 @@ import type { ChapterTexts } from './catalogue/en/chapters.ts';
 import type { Entry, TaskEntry } from './entries.ts';
 
 export interface Line {
-  /** Since the start of the chapter. Empty if the line above has the same time. */
+  /** The time since the start of the chapter. Empty if the line above has the same time. */
   readonly time: string;
   readonly kind: 'command' | 'output' | 'error' | 'change' | 'held' | 'failed';
   readonly text: string;
@@ -22,7 +23,7 @@ type Group = [Entry, ...Entry[]];
  * rejections with the same error share a line whenever nothing else comes between them.
  */
 const groupWindow = 2 * second;
-/** Of more changes in a row, the middle is left out. */
+/** If more than this many lines about tasks follow each other, the middle ones are left out. */
 const maxTaskLines = 10;
 const maxLines = 60;
 
@@ -45,7 +46,7 @@ export function linesOf(
   const lines = parts.flatMap((part, i) =>
     withoutMiddle(
       part.flatMap((group) =>
-        wordsOf(group, parts[i - 1]?.[0][0], countsChecks, t).map(([kind, text]) => ({
+        textsOfGroup(group, parts[i - 1]?.[0][0], countsChecks, t).map(([kind, text]) => ({
           time: offsetText(group[0].at - chapter.from),
           kind,
           text,
@@ -63,7 +64,7 @@ export function linesOf(
   ).map((line, i, all) => (hasTimes && line.time !== all[i - 1]?.time ? line : { ...line, time: '' }));
 }
 
-function wordsOf(
+function textsOfGroup(
   group: Group,
   previous: Entry | undefined,
   countsChecks: boolean,
@@ -126,7 +127,7 @@ function areAlike(first: Entry, next: Entry): boolean {
   );
 }
 
-/** Of a command that is polled with the same result, keeps the first call and the last. */
+/** If a command is repeated with the same result, keeps only its first and its last call. */
 function withoutRepeats(entries: readonly Entry[]): readonly Entry[] {
   const callAt = (i: number): unknown => [entries[i], entries[i + 1]].map((entry) => ({ ...entry, at: 0 }));
   const isRepeat = (i: number): boolean =>
@@ -146,7 +147,7 @@ function runsOf<T>(items: readonly T[], continues: (first: T, next: T) => boolea
   return runs;
 }
 
-/** A failed check always stays. */
+/** Replaces the middle of more than `max` lines with a count. Failed checks are always kept. */
 function withoutMiddle(lines: readonly Line[], max: number, t: ChapterTexts): readonly Line[] {
   if (lines.length <= max) return lines;
   const kept = max / 2 - 1;

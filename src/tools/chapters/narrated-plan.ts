@@ -1,10 +1,11 @@
-// Adds the chapters of a run to its plan, for the playground.
+// Adds the chapters of a run (its captioned sections, see record.ts) to its plan, the list of timed command lines that
+// the playground replays.
 //
 // A chapter ends in the same microsecond in which the next one injects its fault or types its command, and the page
 // shows whole microseconds. So each chapter is moved one microsecond further than the chapter before it. Its last
 // moment then shows its own result, and nothing of the next chapter.
 //
-// The requests of a scenario change nothing, so its plan lacks them. They are added too, because the page draws them.
+// A scenario's requests change nothing, so its plan lacks them. They are added too, because the page draws them.
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import type { Chapter, ChapterSummary } from '../../lab/session/plan/narration.ts';
@@ -65,7 +66,7 @@ function summaryOf(chapter: Pick<Chapter, 'text' | 'from'>, entries: readonly En
   };
 }
 
-/** It runs in the background, so that it delays no other line. A load that lasts a microsecond sends one request. */
+/** A `lab load` line, in the background so that it delays no other line. A load of 1 microsecond is one request. */
 function loadLine({ options, from, to }: Load, end: number): string {
   const { every, perSecond, keepAlive, timeout } = options;
   const flags = [

@@ -1,4 +1,4 @@
-// An update as rows of cells over time, one row for each slot.
+// Charts a rolling update for a chapter (a captioned section of a run): a row of cells over time for each slot.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import {
@@ -14,7 +14,7 @@ import type { TaskVersions } from './versions.ts';
 /** The part of an update that falls into one chapter. */
 export interface ShownUpdate
   extends Pick<UpdateViewModel, 'service' | 'from' | 'to' | 'otherSlots' | 'transitions'> {
-  /** In the order of their names. */
+  /** One lane for each slot, sorted by name. */
   readonly lanes: readonly { readonly name: string; readonly tasks: readonly TaskBar[] }[];
 }
 
@@ -37,7 +37,7 @@ export const cellsPerTick = 10;
 /** The share of the axis that follows the last change. */
 const tail = 0.15;
 
-/** Undefined if none of its tasks starts or ends between `start` and `end`, and if it is not waiting for one. */
+/** The part of an update between `start` and `end`. Undefined if no task starts, ends or is awaited in that time. */
 export function shownUpdate(
   update: UpdateViewModel,
   start: number,
@@ -85,8 +85,9 @@ function failsIn(bars: readonly TaskBar[], from: number, to: number): boolean {
 }
 
 /**
- * A failure, a gap or an overlap fills its cell however short it is, because it is what tells updates apart.
- * @param next the end of the next cell. If a failure fills that, this cell shows the overlap that it would hide
+ * Returns what a slot shows from `from` to `to`. A failure, a gap without a running task, or an overlap of two tasks
+ * fills the cell however short it is, because those are what distinguishes updates.
+ * @param next the end of the next cell. If a failure would hide an overlap in that cell, this cell shows the overlap
  */
 function cellOf(bars: readonly TaskBar[], from: number, to: number, next: number): Cell {
   if (failsIn(bars, from, to)) return 'failed';
@@ -100,9 +101,9 @@ function cellOf(bars: readonly TaskBar[], from: number, to: number, next: number
 }
 
 /**
- * The time of one cell: half a second, so that most charts of a run have the same scale, or the shortest round time
- * with which the period fits into `maxCells`.
- * @returns also the time of the first tick, and the number of cells
+ * Chooses the time per cell (`step`): half a second, so that most charts of a run have the same scale, or else the
+ * shortest round time with which the period fits into `maxCells`.
+ * @returns `step`, the time of the first tick, and the number of cells
  */
 function scaleOf(from: number, to: number, origin: number, maxCells: number) {
   for (let unit = second / 10; ; unit *= 10)
@@ -132,7 +133,7 @@ export function updateChart(
   }));
   const bars = lanes.flatMap(({ tasks }) => tasks);
   const counts = statesIn(bars, from, to).map((running) => running.length);
-  // A version that only fails, or only runs beside another, fills no cell with its own symbol, but is named too.
+  // The legend also names a version that fills no cell, because it only fails or only runs beside another.
   const shown = bars.filter(
     ({ running, verdict, ended = to }) => (running ?? verdict) !== undefined && ended > from,
   );

@@ -11,7 +11,7 @@ import { eventLimitOf } from '../run/event-limit.ts';
 import type { CheckedFailure } from './diagnose.ts';
 import { replayOf } from './user-test.ts';
 
-/** Repeats the run with the harmless side of each race that may be to blame. */
+/** Returns the races that caused a failure. It reruns the test with the harmless side of each suspected race. */
 export async function racesBehind(
   subject: TestDefinition,
   found: CheckedFailure,
@@ -36,13 +36,13 @@ export async function racesBehind(
     const failsAgain = [workloadFailure, ...run.session.properties.failures].some((each) =>
       isSameFailure(each, failure),
     );
-    // A workload can force the harmful side itself.
+    // The race also counts if the rerun still took its harmful side, which a workload can force itself.
     if (!failsAgain || harmsIn(run.session, failure).some((each) => each.name === name)) confirmed.push(race);
   }
   return confirmed;
 }
 
-/** The latest harmful side of each race that came before a failure. */
+/** For each race that may explain the failure, the last time before the failure that it took its harmful side. */
 function suspects({ checked, failure }: CheckedFailure, cause: Cause | undefined): readonly MetRace[] {
   if (failure.verdict === 'not tested' || (cause && !('service' in cause))) return [];
   const service = cause?.service.spec.name;
@@ -60,8 +60,9 @@ function harmsIn({ metRaces }: Session, failure: PropertyFailure): readonly MetR
 }
 
 /**
- * The races against which no setting may be tuned, because it would only make the seeds miss them. A brief harm is
- * different: it counts only if a schedule forces it, and so a fix has to pass with it.
+ * Returns the races whose harm lasts. The search for a fix must not tune settings against them, because that would only
+ * make the seeds miss the race. A race with a brief harm counts as a cause only if the fault schedule forces it, so a
+ * fix has to pass with its harmful side anyway.
  */
 export function lastingRaces(confirmed: readonly MetRace[] = []): readonly MetRace[] {
   return confirmed.filter(({ name }) => !races[name].isHarmBrief);

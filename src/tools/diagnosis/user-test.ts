@@ -1,5 +1,5 @@
 // The user's own test, in a form that the search for a fix can repeat with changed services or machines. A fix is
-// called tested only if this test passes with it. Each front end describes its test here.
+// reported as tested only if this test passes with it. Each kind of test, such as a campaign, implements `UserTest`.
 
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, isEmptySchedule, parseSchedule } from '../../lab/session/faults/schedule.ts';
@@ -10,7 +10,7 @@ import { judge } from '../sweep/judge.ts';
 import { hasFailed, outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../sweep/review.ts';
 
-/** Makes the changes of a fix in a test, as its author would. */
+/** Applies a fix to a test, as the test's author would. */
 export type Change = (subject: TestDefinition) => TestDefinition;
 
 /** Repeats one run, with the same seed and faults. */
@@ -20,7 +20,7 @@ export type Replay = (change: Change) => Promise<CheckedRun>;
 export type OnRun = (outcome: RunOutcome, replay: Replay) => Promise<void>;
 
 export interface UserTest {
-  /** Completes "Tested in", such as `the same campaign`. */
+  /** The words that follow "Tested in" in a report, such as `the same campaign`. */
   readonly name: string;
   /** Set if the user's test may have more runs than `repeat` makes. No fix is then called tested. */
   readonly isPart?: boolean;
@@ -35,7 +35,7 @@ export interface UserTest {
   /**
    * Makes the runs of the test with a change.
    * @param made the runs that have just been replayed with this change, and need not be made again
-   * @returns whether the test passes. It can fail without a failed run, such as for lack of evidence
+   * @returns whether the test passes. It can fail without a failed run, for example if no run checked a property
    */
   repeat(change: Change, onRun: OnRun, made?: readonly CheckedRun[]): Promise<boolean>;
 }
@@ -49,7 +49,7 @@ export function replayOf(subject: TestDefinition, seed: string, schedule: FaultS
   };
 }
 
-/** What is left of a search that `--bail` has stopped: the run that failed, before it was shrunk. */
+/** The test to repeat after `--bail` has stopped a search: only the failed run, with its faults before shrinking. */
 export function failingRun(
   subject: TestDefinition,
   seed: string,
@@ -69,7 +69,7 @@ export function failingRun(
   };
 }
 
-/** Whether runs pass together, by the user's options about caveats. */
+/** Whether runs pass as one test. `options` says which caveats (warnings about a passed test) make it fail. */
 export function passTogether(
   outcomes: readonly RunOutcome[],
   isUnderFaults: boolean,
@@ -94,7 +94,7 @@ export function givenRuns(
       for (const seed of seeds) {
         const replay: Replay = (each) =>
           checkDefinition(each(subject), { seed, faults: schedule && fromSchedule(schedule) });
-        // A replay lets a scheduled fault miss, so it stands for a run of the test only if neither has a schedule.
+        // Reuse a replayed run only if neither it nor the test has faults, because a replay lets a fault miss.
         const same = made.find(
           ({ run: { session } }) => !schedule && !session.faults.hasSource && session.beginning.seed === seed,
         );

@@ -1,4 +1,5 @@
-// A simulated machine can crash and be back at once, but a real one has to boot.
+// Lengthens the crashes of a test that is exported to a real swarm. A simulated machine can crash and be back at once,
+// but a real one has to boot.
 
 import { endOf, type FaultSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
@@ -8,7 +9,10 @@ function isTooShort({ kind, duration = bootTime }: ScheduledFault): boolean {
   return kind === 'restart' || (kind === 'crash' && duration < bootTime);
 }
 
-/** Lengthens each crash to a boot. What came after its end still does. @returns the same object if none is too short */
+/**
+ * Lengthens each short crash to `bootTime`, and delays the faults that followed its end by as much.
+ * @returns the same object if no crash is too short
+ */
 export function withRealCrashes(schedule: FaultSchedule): FaultSchedule {
   const [short] = schedule.faults.filter(isTooShort).sort((one, other) => one.start - other.start);
   if (short === undefined) return schedule;
@@ -25,8 +29,8 @@ export function withRealCrashes(schedule: FaultSchedule): FaultSchedule {
 }
 
 /**
- * After its own `lab crash`, its `lab restart` or `lab repair` waits for the rest of a boot.
- * runner/workload.sh does the same.
+ * Wraps a workload so that `lab restart` and `lab repair` wait until `bootTime` has passed since its `lab crash`.
+ * runner/workload.sh does the same on a real swarm.
  */
 export function waitingForBoots(workload: Workload): Workload {
   return {

@@ -1,4 +1,5 @@
-// Audits a user's script, and tells the runner what it has to provide for the audit to hold.
+// Audits a user's script before it is exported to a real swarm (audit/audit.ts), and declares what the exported script
+// must set up for the audit to hold: the files of the scratch folder in which it runs, and the variables to unset.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { scriptFolder } from '../../lab/base/script-folder.ts';
@@ -13,7 +14,7 @@ import { declaration } from './words.ts';
 
 export interface Script {
   readonly text: string;
-  /** The files beside it. Those that its runs have read go into the scratch folder. */
+  /** The files in the script's folder. The files that its simulated runs have read go into the scratch folder. */
   readonly files?: WorkloadFiles;
 }
 
@@ -40,7 +41,7 @@ export function refusalOf(lines: readonly UnsafeLine[]): ScenarioFailure {
   );
 }
 
-/** Enough to notice an edit. A whole hash would identify a weak password in a `.env`. */
+/** A file's hash is cut to this length, enough to notice an edit. A whole hash could reveal a weak `.env` password. */
 const checksumDigits = 6;
 
 export function guardLines(name: string, { files, hiddenVariables, unsafeLines }: Audit): readonly string[] {

@@ -1,4 +1,4 @@
-// The swarm that an exported test needs.
+// Declares the machines that a real swarm must have to run an exported test.
 
 import { listOf } from '../../lab/base/wording.ts';
 import type { MachineShape } from '../../simulation/cluster/shape.ts';
@@ -6,18 +6,18 @@ import { labelWords } from './targets.ts';
 import { declaration } from './words.ts';
 
 /**
- * @param texts the commands and properties, whose names of machines the script replaces
- * @param services a machine that shares its name with one of them has to keep it
+ * @param texts the commands and properties, in which the exported script replaces simulated machine names by real ones
+ * @param services the names of the services. A machine with the same name as a service must keep its name
  */
 export function machineLines(
   machines: readonly MachineShape[],
   texts: readonly string[],
   services: readonly string[],
 ): readonly string[] {
-  // A name in `lab cluster` or in a comment ties no machine to a part.
+  // Ignore comments and `lab cluster`, because a name there does not mean that the workload uses that machine.
   const text = texts.join('\n').replace(/^\s*(?:#|lab cluster\b(?:.*\\\n)*).*/gm, '');
   const words = new Set(text.match(/[\w.-]+/g));
-  // Such as `manager$i`, `"worker"${n}`, `worker{1,2}` or `${role}1` with `role=worker`.
+  // Find computed names, such as `manager$i`, `"worker"${n}`, `worker{1,2}` or `${role}1` with `role=worker`.
   const stems = new Set(text.match(/[\w.-]+(?=["']*[$`{%])/g));
   const hasComputedStem = /\$\{\w+\}["']*[\d$]|\$\w+["']*\$/.test(text);
   const computed = machines

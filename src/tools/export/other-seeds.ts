@@ -1,5 +1,5 @@
-// A real swarm is one more seed, so an export gives the range of the outages, and says how often other seeds
-// give another verdict.
+// Runs a test with other seeds before it is exported. A real swarm has its own timing, like one more seed, so the
+// export states the range of the outages, and how often other seeds give another verdict.
 
 import { seedsOtherThan } from '../run/other-seeds.ts';
 import { outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
@@ -9,7 +9,7 @@ import { type Prediction, predict } from './prediction.ts';
 /** A long test gets fewer seeds, so that they have about this many events together. */
 const maxEvents = 1_000_000;
 
-/** Until one seed has had the same targets, this many times as many are tried. */
+/** If no seed's faults hit the same kind of targets, up to this many times `otherSeeds` seeds are tried. */
 const persistence = 4;
 
 export interface Variation extends ScheduledTest {
@@ -22,8 +22,8 @@ export interface OtherRun extends RunOutcome {
 }
 
 /**
- * @param hitsOf says what the faults of a run hit. The script looks for such targets, so only runs that had
- * them count
+ * @param hitsOf describes what the faults of a run hit. A run counts only if this description equals that of `first`,
+ * because the exported script looks for such targets
  */
 export async function runsOfOtherSeeds(
   variation: Variation,

@@ -1,4 +1,5 @@
-// The longest outage of each property. A run ends at a violation, so it is made again to see the end of that outage.
+// Measures the longest outage of each property, for the prediction in an exported test. A run stops when a property is
+// violated, so it is repeated without stopping, to see when that outage ends.
 
 import { outageHorizon } from '../../lab/observe/outages/recorder.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
@@ -10,7 +11,7 @@ import { runTest, type Test } from '../run/test.ts';
 /** In microseconds. */
 export type OutageLength = number | 'endless';
 
-/** By the text of the property. One that was never met, or has no outages by nature, is absent. */
+/** By the text of the property. A property is absent if it never held, or cannot have outages, as with `sometimes`. */
 export type Outages = ReadonlyMap<string, OutageLength>;
 
 export interface ScheduledTest {

@@ -1,4 +1,5 @@
-// Runs the test that is to be exported, and notes what the script needs to know about it.
+// Simulates a test before it is exported as a bash script for a real swarm. The result is the prediction that the
+// script states, and the state of the swarm at each fault, from which the script chooses its real targets.
 
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
@@ -22,18 +23,18 @@ export interface Prediction {
   readonly checked: CheckedRun;
   /** The arguments of each `lab` command that the workload ran. */
   readonly labCalls: readonly (readonly string[])[];
-  /** By the start of a fault. Absent if the run ended before. */
+  /** By the start time of each fault. A fault has no entry if the run ended before it. */
   readonly placements: ReadonlyMap<number, Placement>;
-  /** Who led at the first fault, of the schedule or of the workload. Without a fault, the first leader. */
+  /** The leader at the first fault, whether scheduled or caused by the workload. Without a fault, the first leader. */
   readonly firstLeader: string | undefined;
   /** When a container last started or ended, in microseconds. */
   readonly lastChange: number;
 }
 
-/** How exactly the steps of an update are dated. */
+/** How often the progress of updates is sampled. */
 const updateInterval = 100 * millisecond;
 
-/** Every property gets its verdict, as it does in the script. @throws as `checkTest` */
+/** Runs the test. Like the exported script, it continues after a violation. @throws as `checkTest` */
 export async function predict({ test, schedule, skipsRepair }: ScheduledTest): Promise<Prediction> {
   const labCalls: (readonly string[])[] = [];
   const placements = new Map<number, Placement>();
@@ -129,7 +130,7 @@ function watchedSource(schedule: FaultSchedule, placements: Map<number, Placemen
   };
 }
 
-/** At the end of the run, if that came before the fault. */
+/** The swarm just before the fault that begins at `start`, or at the end of the run if that came first. */
 export function placementAt({ checked, placements }: Prediction, start: number): Placement {
   return placements.get(start) ?? placementIn(checked.run.session, []);
 }

@@ -1,4 +1,5 @@
-// Describes the machines that faults hit by what they do, so that the script can find their like in a real swarm.
+// Describes the machines that faults hit by their roles and tasks, so that an exported script can find equivalent
+// machines in a real swarm. The descriptions are declarations, calls of functions in runner/*.sh.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
@@ -11,7 +12,7 @@ import { declaration, secondsWord } from './words.ts';
 
 /** What the verdicts depend on. */
 export interface Focus {
-  /** The most important first. */
+  /** The services, the most important first. */
   readonly services: readonly string[];
   /** Whether the quorum matters more than any service. */
   readonly isAboutManagers: boolean;
@@ -47,18 +48,18 @@ export function faultLines(
         ...fresh.map((machine) =>
           declaration('target', machine.name, ...traitsOf(machine, placement, about)),
         ),
-        ...(start === sorted[i - 1]?.start ? [] : aimOf(start, placement, about)),
+        ...(start === sorted[i - 1]?.start ? [] : duringUpdateLines(start, placement, about)),
         declaration('fault', what, targets.join(), secondsWord(start), length, ...facts),
       ];
     });
 }
 
-/** The update that matters most. */
+/** The update of the most important service that has one, or else any update in progress. */
 function updateOf({ updates }: Placement, { services }: Focus): UpdateProgress | undefined {
   return services.flatMap((name) => updates.filter(({ service }) => service === name))[0] ?? updates[0];
 }
 
-function aimOf(start: number, placement: Placement, focus: Focus): readonly string[] {
+function duringUpdateLines(start: number, placement: Placement, focus: Focus): readonly string[] {
   const update = updateOf(placement, focus);
   return update === undefined
     ? []
@@ -87,8 +88,8 @@ function changesOn(
 }
 
 /**
- * Equal for two runs whose faults hit as many managers, leaders and containers. A real fault can miss its
- * step of an update.
+ * Returns a key that is equal for two runs whose faults hit as many managers, leaders and containers. It ignores
+ * updates, because a real fault can miss the step of an update at which it is aimed.
  */
 export function hitsOf(
   faults: readonly ScheduledFault[],
@@ -100,7 +101,7 @@ export function hitsOf(
     .join('\n');
 }
 
-/** A kill may name only a machine, or only a service or task. */
+/** Finds the machine and the service of a `kill` fault, which may name only a machine, or only a service or task. */
 function killed(
   { targets, service: given = '' }: TargetedFault,
   { services }: Placement,
@@ -116,7 +117,7 @@ function countOn(machine: Machine, service: string, { services }: Placement): nu
   return services.get(machine.name)?.filter((name) => name === service).length ?? 0;
 }
 
-/** The most important first. */
+/** Describes a machine in phrases such as `is a manager` and `runs web`, the most important first. */
 function traitsOf(machine: Machine, placement: Placement, focus: Focus): readonly string[] {
   const { services, isAboutManagers } = focus;
   const counts = services.map((service) => [service, countOn(machine, service, placement)] as const);

@@ -1,4 +1,5 @@
-// How far the updates of a swarm have come. runner/updates.sh measures the same on the real swarm.
+// Measures the progress of rolling updates, so that an exported test can inject a fault at the same step of an update.
+// runner/updates.sh measures the same on the real swarm.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Task } from '../../simulation/model/objects.ts';
@@ -6,18 +7,18 @@ import { TaskState } from '../../simulation/model/state.ts';
 
 export interface UpdateProgress {
   readonly service: string;
-  /** Which of the service's updates since faults began it is, from 1. */
+  /** The number of this update among the service's updates since faults began, from 1. */
   readonly round: number;
-  /** To create a task is one step, and to start it another. */
+  /** How many steps the update has made. Creating a task is one step, and starting it is another. */
   readonly step: number;
-  /** When it came to that step, in microseconds since faults began. */
+  /** When the update reached that step, in microseconds since faults began. */
   readonly since: number;
   /** The machine of each new task that does not run yet, and of each old one that is to stop. */
   readonly starting: readonly string[];
   readonly stopping: readonly string[];
 }
 
-/** @returns a function to call often from now on */
+/** @returns a function that samples the updates in progress. Call it often, because it dates the steps */
 export function followUpdates(swarm: Swarm): () => readonly UpdateProgress[] {
   const began = swarm.world.now;
   const seen = new Map<string, CurrentUpdate & UpdateProgress>();

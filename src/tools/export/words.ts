@@ -1,4 +1,4 @@
-// Times, conditions and declarations in the words that the runner reads.
+// Formats times, conditions and declarations for the runner, the bash code that all exported tests share (runner/).
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import type { Condition } from '../../lab/properties/conditions/condition.ts';

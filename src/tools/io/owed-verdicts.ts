@@ -1,11 +1,11 @@
-// The one rule for unfinished tests: a lab, served swarm or search that still owes its verdict when the test file or
-// program ends fails it. Only the message is kept, and nothing is judged.
+// Fails a test file or program that ends with an unfinished test: a lab, served swarm or search that has not given its
+// verdict yet. Only the error message is kept for that, and the unfinished test is not evaluated.
 
 import { type EndCheck, type TestRunner, testRunner } from './test-runner.ts';
 
 /**
- * What outlives an `OwedVerdict`. That object must not be kept, because its captured stack refers to the functions of
- * its callers, and through their variables to whole labs.
+ * The part of an `OwedVerdict` that the map below keeps. The map must not keep the object itself, because its captured
+ * stack refers to the functions of its callers, and through their variables to whole labs.
  */
 interface Status {
   isOverdue: boolean;
@@ -41,7 +41,7 @@ export class OwedVerdict {
 
   /**
    * @param entry the function that the user has called. The message names the place of that call
-   * @param text what has no verdict, and the remedy
+   * @param text the message, which says what has no verdict, and how to fix that
    */
   constructor(entry: (...args: never[]) => unknown, text: string) {
     Error.captureStackTrace?.(this.#call, entry);
@@ -51,7 +51,7 @@ export class OwedVerdict {
     watchedRunner().onTestAbandoned(() => owed.delete(status));
   }
 
-  /** A test file has ended without this verdict, and has failed for that reason. */
+  /** Whether a test file has ended without this verdict, and has failed for that reason. */
   get isOverdue(): boolean {
     return this.#status.isOverdue;
   }
@@ -66,7 +66,7 @@ export class OwedVerdict {
   }
 }
 
-/** Lets the end of the test file wait for a single run. A time limit of fast-check leaves its last run behind. */
+/** Makes the end of the test file wait for a run, such as one that still runs when fast-check's time limit ends. */
 export function allowToEnd(run: Promise<unknown>): void {
   briefRuns.add(run);
   void run.then(() => briefRuns.delete(run));

@@ -1,13 +1,13 @@
-// The files of the disk as the docker commands of a scenario see them. Those run in `scriptFolder`, so that a run
-// does not depend on where the project is.
+// Reads real files for the docker commands of a scenario. Those commands run in the simulated folder `scriptFolder`, so
+// that a run does not depend on where the project is. This file maps their paths back to the disk.
 
 import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { FileError } from '../../simulation/docker/process.ts';
 import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
 
 /**
- * @param folder where a relative path is looked up before the current folder
- * @param cwd where that folder is on the machines of a project
+ * @param folder the real folder in which a relative path is looked up first, before the current folder
+ * @param cwd the path of `folder` on the simulated machines of a project
  * @throws FileError with Go's message
  */
 export function readScenarioFile(given: string, folder = '.', cwd?: string): string {
@@ -41,7 +41,7 @@ function candidates(path: string, base: string): readonly string[] {
   if (!path.startsWith('/')) return [resolve(base, path)];
   if (path.startsWith(`${scriptFolder}/`)) return [resolve(base, path.slice(scriptFolder.length + 1))];
   if (/^\/[a-z]:\//i.test(path)) return [path.slice(1)];
-  // The docker command turns `../a`, `../../a` and `/a` all into `/a`.
+  // The docker command turns `../a`, `../../a` and `/a` all into `/a`, so look in every parent folder.
   const parents = new Set([dirname(resolve(base))]);
   for (const parent of parents) parents.add(dirname(parent));
   return [...parents].map((parent) => join(parent, path));

@@ -1,4 +1,5 @@
-// Copies the learner's host. Commands also need the learner's files and shells, so the copy is a replay of the session.
+// Copies a `LessonHost`, the session and terminals in which a learner works. A copy of the world would lack the
+// learner's files and shells, so this replays the commands of the session.
 
 import { scriptFolder } from '../../lab/base/script-folder.ts';
 import type { Shell } from '../../lab/bash/shell.ts';
@@ -8,7 +9,7 @@ import { firstMachine, hostOf, type LessonHost } from './host.ts';
 
 /**
  * The copy is at the prompt of its login shell, even if the learner is in a shell that `ssh` has opened.
- * @returns undefined if the replay does not equal the original. An exercise has no recording of its hidden setup
+ * @returns undefined if the replay differs from the original, or the session has no recording, as after a hidden setup
  */
 export async function replayHost(
   original: LessonHost,
@@ -38,7 +39,7 @@ export async function replayHost(
   return copy;
 }
 
-/** `lab cluster` starts a new recording, which lacks the files, functions and variables from before. */
+/** Copies variables, functions and missing files. A replay lacks those from before the last `lab cluster`. */
 function addWhatOutlivesWorlds(from: Shell, to: Shell): void {
   to.variables = from.variables.copy();
   for (const [name, body] of from.functions) to.functions.set(name, body);

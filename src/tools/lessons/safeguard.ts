@@ -1,6 +1,6 @@
-// What the repair of an exercise or a guarded step must leave working, whatever its commands: the services that ran,
-// their applications, the data in their volumes, and the workers. A service is known by its name, so it may be removed
-// and created again.
+// Detects a learner's repair that reaches the goal of an exercise or a guarded step by causing other damage. The
+// services that ran, their applications, the data in their volumes, and the workers must survive. A service is
+// identified by its name, so it may be removed and created again.
 
 import { ContainerTracker, runningContainersOn } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -20,9 +20,9 @@ export type Damage =
   | { readonly kind: 'swarm replaced' }
   /** `stopped`: it ran at the start, and has no running container now. */
   | { readonly kind: 'stopped' | 'application replaced'; readonly service: string }
-  /** It runs only because `lab image` has changed what the simulator knows about its image. */
+  /** A container runs with an image whose simulated behaviour the learner has changed with `lab image`. */
   | { readonly kind: 'image redefined'; readonly image: string }
-  /** One may be the faulty machine. */
+  /** More than one worker is out of service. Giving up one is allowed, because it may be the faulty machine. */
   | { readonly kind: 'workers given up'; readonly workers: readonly string[] }
   | { readonly kind: 'data lost'; readonly volume: string };
 
@@ -57,7 +57,7 @@ export class Safeguard {
     this.record();
   }
 
-  /** Notes what could not be seen before, because its machine was off. */
+  /** Records the services, workers and files to protect. Later calls add what was on machines that were off. */
   record(): void {
     const swarm = this.#swarm;
     this.#services ??= swarm
@@ -107,7 +107,7 @@ export class Safeguard {
     }
   }
 
-  /** An image that had a profile at the start keeps it, unless the solution sets profiles too. */
+  /** Finds images whose behaviour has changed since the start. That is allowed if the solution uses `lab image` too. */
   *#imageDamage(): Generator<Damage> {
     if (/\blab image\b/.test(this.#solution)) return;
     const swarm = this.#swarm;
@@ -126,8 +126,9 @@ export class Safeguard {
   }
 
   /**
-   * The repository and the command are those of the service's spec or previous spec at the start, unless the solution
-   * changes them too. One that deploys a stack file may change anything.
+   * Whether a service still has the image repository and the command of its spec or previous spec at the start. A
+   * change is allowed if the lesson's solution makes it too. If the solution deploys a stack file, any change is
+   * allowed.
    */
   #isSameApplication({ spec, previousSpec = spec }: Service, now: Service): boolean {
     const solution = this.#solution;
@@ -146,7 +147,7 @@ export class Safeguard {
     return isKnownImage && isKnownCommand;
   }
 
-  /** A service that ran at the start, and has no container in the swarm or in a copy of it. A job may end. */
+  /** Finds a service, other than a job, that ran at the start but has no healthy container in `swarm`. */
   stoppedIn(swarm: Swarm): Damage | undefined {
     const stopped = this.#services?.find(
       ({ service, wasRunning }) => wasRunning && service.jobStatus === undefined && !runs(service, swarm),
@@ -167,7 +168,7 @@ export class Safeguard {
     }
   }
 
-  /** The name of a stack stands for its services. */
+  /** Whether a service or volume must survive: the solution removes neither it nor its stack. */
   #isProtected(name: string): boolean {
     return !this.#removals.some((command) =>
       command
@@ -191,7 +192,7 @@ function nodesInService(swarm: Swarm, role?: Node['role']): readonly string[] | 
     .filter((name) => swarm.machines.some((each) => each.name === name) && swarm.world.isUp(name));
 }
 
-/** Without the registry and the namespace, which a local build of the same application lacks. */
+/** The name of an image without its tag, and without the registry and namespace, which a local build lacks. */
 function repositoryOf(image: string): string {
   return shortImage(image.replace(/['"]/g, '')).replace(/^.*\/|(?::[^:/]*)?(?:@.*)?$/g, '');
 }

@@ -1,4 +1,4 @@
-// The states and captions of the subjects `network`, `request` and `packet`.
+// The states and captions of a lesson's pictures of a `network`, `request` or `packet` (see subject-state.ts).
 
 import type { RequestTrace } from '../../lab/observe/view-model/network/network-view.ts';
 import { hasFailed, mainRequest } from '../../lab/observe/view-model/network/summary.ts';
@@ -8,13 +8,13 @@ import type { Captions } from './catalogue/en/captions.ts';
 export interface NetworkState {
   readonly kind: 'network';
   readonly name: string;
-  /** Those that have set it up. */
+  /** The machines that have set up the network. */
   readonly machines: readonly string[];
 }
 
 export interface RequestState {
   readonly kind: 'request' | 'packet';
-  /** One for each path that they have taken; at least one. */
+  /** One request for each path that the requests have taken; at least one. */
   readonly requests: readonly RequestTrace[];
 }
 
@@ -51,7 +51,7 @@ export function packetCaption(state: RequestState, t: Captions): string {
   return t.tunnel;
 }
 
-/** Undefined if some were not counted. */
+/** The number of requests that the traces stand for. Undefined if a trace has no count. */
 function countOf(requests: readonly RequestTrace[]): number | undefined {
   const counts = requests.flatMap(({ count }) => count ?? []);
   return counts.length < requests.length ? undefined : counts.reduce((sum, count) => sum + count, 0);

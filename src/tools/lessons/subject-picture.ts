@@ -1,4 +1,4 @@
-// Draws the subject of a step in text, for a terminal. Only requests and networks have such a picture.
+// Draws the subject of a lesson's step (subject-state.ts) for a terminal. Only requests and networks can be drawn.
 
 import { networkLabels as en } from '../../lab/observe/catalogue/en/network.ts';
 import { networkLabels as zh } from '../../lab/observe/catalogue/zh/network.ts';
@@ -9,7 +9,7 @@ import { overlayRows, requestRows } from '../../lab/observe/view-model/network/t
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { LessonPlayer } from './player.ts';
 
-/** It knows the requests that were sent since the first call of `RequestTraces.of` for this swarm. */
+/** Returns the rows of the picture. Requests are recorded only from the first `RequestTraces.of` for this swarm. */
 export function pictureRows({ section, state, lesson }: LessonPlayer, swarm: Swarm): readonly string[] {
   const [subject] = section.subjects;
   const labels = { en, zh }[lesson.language];

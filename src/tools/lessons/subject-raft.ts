@@ -1,10 +1,10 @@
-// The states of the subjects `vote` and `entry`.
+// The states behind a lesson's pictures of an election (`vote`) and of a Raft log `entry` (see subject-state.ts).
 
 import type { SwarmEvent } from '../../lab/observe/timeline/swarm-event.ts';
 import type { LogCopy, SplitVote, ViewModel } from '../../lab/observe/view-model/view-model.ts';
 import type { VoteRefusal } from '../../simulation/manager/context.ts';
 
-/** What a picture of the present does not show. `at` is virtual time, in microseconds. */
+/** The past events that the current view model does not show. `at` is virtual time, in microseconds. */
 export type RaftEvent = Extract<
   SwarmEvent,
   { readonly what: 'no-leader' | 'asks' | 'leads' | 'refused' | 'discarded' }
@@ -23,7 +23,7 @@ export interface VoteState {
   readonly leader: { readonly name: string; readonly term: number } | undefined;
   /** How long the latest period without a leader has lasted, in microseconds. Undefined if none is known. */
   readonly leaderless: number | undefined;
-  /** Those of that period, oldest first. */
+  /** The candidacies since that period began, oldest first. */
   readonly candidacies: readonly Candidacy[];
   readonly split: SplitVote | undefined;
 }
@@ -65,7 +65,7 @@ export interface EntryState {
   readonly index: number;
   /** The object that it changes, if it is a single one. */
   readonly name: string | undefined;
-  /** `conflict`: a newer log has another entry at its index. `discarded`: that one has replaced it. */
+  /** `conflict`: a newer log has another entry at this index. `discarded`: that other entry has replaced this one. */
   readonly fate: 'committed' | 'uncommitted' | 'conflict' | 'discarded';
   /** The managers that have it, or that have discarded it. */
   readonly holders: readonly string[];

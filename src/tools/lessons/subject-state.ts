@@ -1,5 +1,5 @@
-// The state of a subject in a world. The world is given as the view models that the playground draws, so a caption
-// cannot contradict its picture.
+// Finds the state of a subject: the object that a lesson's picture and caption are about, such as a service or a vote.
+// The state is read from the view models that the playground draws, so a caption cannot contradict its picture.
 
 import type { RequestTrace } from '../../lab/observe/view-model/network/network-view.ts';
 import type { DiagramSubject, SubjectKind } from '../../lab/observe/view-model/subject.ts';
@@ -20,9 +20,9 @@ import { type SettingsState, settingsState } from './subject-settings.ts';
 
 export interface SubjectWorld {
   readonly picture: ViewModel;
-  /** Oldest first, up to the moment of the picture. Without them, a vote and an entry have no past. */
+  /** Oldest first, up to the moment of the picture. They supply past elections and discarded log entries. */
   readonly raftEvents: readonly RaftEvent[];
-  /** Those that were sent during the step. */
+  /** The requests that were sent during the lesson's current step. */
   readonly requests: readonly RequestTrace[];
   /** The text of a file in the learner's folder. */
   readonly readFile: (name: string) => string | undefined;
@@ -96,7 +96,7 @@ const finders: Readonly<Record<SubjectKind, Finder>> = {
   image: ofService(imageState),
   node: (name, { picture }) => {
     const machine = picture.machines.find((each) => each.name === name);
-    // The entries are those of the largest swarm, and the machine may be in another.
+    // `oldNodes` lists the stale nodes of the largest swarm (number 0), and the machine may be in another swarm.
     const oldEntries = picture.oldNodes?.filter((each) => each.name === name && machine?.swarm === 0) ?? [];
     return machine && { kind: 'node', machine, oldEntries };
   },

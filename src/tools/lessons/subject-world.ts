@@ -1,4 +1,4 @@
-// The world of a lesson's host, as subjects read it. The playground has its own, which also knows past elections.
+// Builds a `SubjectWorld` (subject-state.ts) from a lesson's session. The playground's version also has past elections.
 
 import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { summarizeDiscarded } from '../../lab/observe/raft/entry-summary.ts';
@@ -11,7 +11,7 @@ import type { RaftEvent } from './subject-raft.ts';
 import type { SubjectWorld } from './subject-state.ts';
 
 /**
- * It knows the requests that were sent since the first call for this swarm.
+ * The result has only the requests that were sent since the first call for this swarm.
  * @param startedAt the virtual time at which the step began
  */
 export function subjectWorldOf({ session, terminals }: LessonHost, startedAt: number): SubjectWorld {
@@ -30,7 +30,7 @@ export function subjectWorldOf({ session, terminals }: LessonHost, startedAt: nu
 
 const discards = new WeakMap<Swarm, RaftEvent[]>();
 
-/** A discarded entry leaves no trace in the world, so they are recorded from the first call on. */
+/** The Raft entries that managers have discarded since the first call. The world itself keeps no trace of them. */
 function discardsOf(swarm: Swarm): readonly RaftEvent[] {
   const known = discards.get(swarm);
   if (known !== undefined) return known;

@@ -1,22 +1,22 @@
-// Turns an expression into instructions for `run.ts`.
+// Compiles a parsed regular expression into instructions for the backtracking matcher in run.ts.
 
 import { ToolFailure } from '../failure.ts';
 import type { Expression, ParsedExpression, Repeat } from './parse.ts';
 
-/** A match was given up. */
+/** Thrown if an expression is too large to compile, or needs too many steps to match. */
 export class RegexTooComplex extends ToolFailure {}
 
-/** Group N has the registers 2N and 2N + 1. Those after the groups' hold where a round of a loop began. */
+/** Registers 2N and 2N + 1 hold the span of group N. Later registers hold where an iteration of a loop began. */
 export type Instruction =
-  /** A sticky expression. Backwards, its group 1 is what it has passed. */
+  /** Matches a sticky regex. If `isBackward`, the regex is a lookbehind whose group 1 is the matched text. */
   | { readonly op: 'atom'; readonly regex: RegExp; readonly isBackward: boolean }
-  /** Continues at `first`, and at `second` if that fails. `id` counts the forks. */
+  /** Continues at `first`, and at `second` if that fails. `id` numbers the forks from 0. */
   | { readonly op: 'fork'; readonly id: number; first: number; second: number }
   | { readonly op: 'jump'; to: number }
   | { readonly op: 'mark'; readonly register: number }
   /** Fails unless the position has moved since the register was marked. */
   | { readonly op: 'moved'; readonly register: number }
-  /** Its own instructions follow, up to `end`. */
+  /** A lookahead or lookbehind. The instructions of its body follow, up to `end`. */
   | { readonly op: 'look'; readonly isNegated: boolean; end: number }
   | {
       readonly op: 'reference';
@@ -30,11 +30,11 @@ export interface Program {
   readonly instructions: readonly Instruction[];
   readonly forks: number;
   readonly registers: number;
-  /** Whether what follows a fork depends on the position alone, and not on what groups have captured. */
+  /** True without backreferences. The outcome of a fork then depends only on the position in the text. */
   readonly isRegular: boolean;
 }
 
-/** Counted repetitions are written out. */
+/** The maximum number of instructions. A counted repetition such as `a{1000}` is unrolled, so it may need many. */
 const maxSize = 200_000;
 
 /** @throws RegexTooComplex */

@@ -1,4 +1,4 @@
-// The table of addresses of a campaign.
+// Builds the table in a campaign's report that shows how each address (URL or published port) fared under faults.
 
 import { second } from '../../../simulation/model/duration.ts';
 import { type PropertyOutages, sweepAddresses } from '../../report/address-answers.ts';
@@ -24,7 +24,7 @@ export function campaignAddresses({
           hop,
           machine: lostMachine(waitsFor),
         })),
-        // A part of the runs does not show that an address stays up, or keeps its data.
+        // An incomplete campaign cannot show that an address stays up, or keeps its data.
         ...(isComplete && held > 0 && exposed !== 0
           ? [{ isDown: false, seconds: (recovery?.longest ?? 0) / second }]
           : []),
@@ -37,8 +37,8 @@ export function campaignAddresses({
 }
 
 /**
- * A run has several faults, so the machine that mattered is known only if a task waits for exactly one
- * machine.
+ * Names the machine whose loss caused an outage. A run has several faults, so that machine is known only if the tasks
+ * wait for exactly one machine. Otherwise it returns `some faults`.
  */
 function lostMachine([machine, ...others]: readonly string[] = []): string {
   return machine !== undefined && others.length === 0 ? machine : 'some faults';

@@ -1,5 +1,6 @@
-// Finds the docker command behind a step. A change is credited to a command only if that command was waiting for the
-// answer to a write at that moment, names the subject of the change, and was the only one to do so.
+// Finds the docker command behind a step (an event that a presentation stops at, see step.ts). A command counts as the
+// cause of a change only if it was waiting for the answer to a write at that moment, names the changed object, and was
+// the only command to do so.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -20,8 +21,8 @@ export interface Write {
 const queries = ['get', 'list', 'swarm.root'];
 
 /**
- * @param replayed a swarm that is about to repeat the `journal`
- * @returns a function that lists the writes once it has
+ * @param replayed a swarm that is about to replay the `journal`
+ * @returns a function that lists the writes, to be called after the replay
  */
 export function watchWrites(
   replayed: Swarm,
@@ -48,7 +49,10 @@ export function watchWrites(
     });
 }
 
-/** Adds to each step its own commands, or else those of the step before, as long as the steps are about services or entries. */
+/**
+ * Adds to each step the commands that caused it. A step that has none, and is only about services or Raft entries,
+ * inherits the commands of the previous step in its chapter.
+ */
 export function withCommands(
   steps: readonly Step[],
   events: readonly StepEvent[],

@@ -23,7 +23,7 @@ export function exclusions(
       const constraints = task.spec.placement.constraints.filter(
         (each) => reason === 'constraints' && !meetsConstraints([each], node),
       );
-      // At the commit that changes a node, the scheduler has not heard of it yet.
+      // Skip an outdated verdict: at the commit that changes a node, the scheduler has not seen the change yet.
       const isOutdated =
         reason === 'ready'
           ? node.status.state === 'ready'
@@ -43,14 +43,14 @@ function unavailability({ status, spec }: Node): Exclusion['reason'] | undefined
   return spec.availability === 'active' ? undefined : spec.availability;
 }
 
-/** For each service with a task that finds no node now. Without a leader, or in a large swarm, it has no reasons. */
+/** Lists the services with a task that fits no node, and why. `reasons` is empty without a leader or in a big swarm. */
 export function refusalsIn(swarm: Swarm): readonly Refusal[] {
   const state = swarm.state();
   if (state === undefined) return [];
   const isSmall = swarm.machines.length <= maxMachinesWithReasons;
   const scheduler = swarm.leadership()?.reactors?.scheduler;
   const waiting = state.list('task').filter((task) => task.nodeId === '' && isUnschedulable(state, task));
-  // The scheduler counts a task on its node before the store has that.
+  // The scheduler counts a task on its node before that assignment is committed to the store.
   const isPlaced = ({ id }: Task) =>
     [...(scheduler?.nodes.values() ?? [])].some(({ tasks }) => tasks.has(id));
   return groupsOf(waiting, ({ serviceId }) => serviceId).map(([task]) => ({

@@ -1,9 +1,10 @@
-// Reduces the events of a chapter to about a dozen groups, one for each step.
+// Reduces the events of a chapter (a captioned section of a simulation) to about a dozen groups. Each group becomes one
+// step of a presentation, with one sentence (step.ts).
 //
-// Only neighbours are merged, and never across a turning point. So each event of a step has happened since the step
-// before it, and the steps are in the order of their causes. Leaving a group out can make its neighbours meet: a
-// rolling update of ten slots has a stop and a start for its first slot, and without the later stops, one step for the
-// other nine starts.
+// Only neighbours are merged, and never across a turning point, such as a fault or a failed task. So each event of a
+// step has happened since the step before it, and the steps are in the order of their causes. Leaving a group out can
+// make its neighbours meet: a rolling update of ten slots has a stop and a start for its first slot, and without the
+// later stops, one step for the other nine starts.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { compareStrings } from '../../../lab/base/wording.ts';
@@ -26,7 +27,7 @@ const faultsAndEffects: Kinds = [
   'quorum-back',
   'tasks-lost',
 ];
-/** What follows one of these is news, even if the same has happened earlier in the chapter. */
+/** An event after one of these causes is no repetition, even if the same has happened earlier in the chapter. */
 const causes: Kinds = [
   ...faults,
   'leads',
@@ -44,12 +45,12 @@ const turningPoints: Kinds = [
   'failed',
   'outage',
 ];
-/** Each shares the step of the event that has led to it, if that is of one of these kinds. */
+/** An event of the key's kind shares the step of the event just before it, if that step starts with a listed kind. */
 const results: Partial<Record<StepEvent['what'], Kinds>> = {
   outage: ['unhealthy', 'stopped', 'failed', 'finished'],
   pending: ['excluded'],
 };
-/** Their repetitions are never shown. */
+/** Repetitions of these kinds of event are never shown. */
 const shownOnce: Kinds = ['excluded', 'placed', 'checking', 'stopped', 'refused'];
 /** With too many groups, repetitions of these kinds are left out in this order, and then their other groups. */
 const dispensable: readonly Kinds[] = [
@@ -60,12 +61,12 @@ const dispensable: readonly Kinds[] = [
   ['refused', 'committed', 'unhealthy', 'failed', 'outage', 'pending'],
 ];
 
-/** Neighbouring events that become one step. */
-interface Run {
+/** A run of neighbouring events that become one step. */
+interface EventRun {
   readonly events: [StepEvent, ...StepEvent[]];
   /** The number of turning points up to its last event. */
   phase: number;
-  /** Whether earlier runs have had all its topics, since the last cause. */
+  /** Whether all its topics (`topicOf`) have already occurred since the last cause. */
   isRepetition: boolean;
 }
 
@@ -104,7 +105,7 @@ function isRemarkable(event: StepEvent): boolean {
   return isTaskEvent(event) && (event.unnoticed ?? event.duplicateOn) !== undefined;
 }
 
-/** Events of one kind can share a step. */
+/** Returns a key that is equal for events that can share a step. */
 function kindOf(event: StepEvent): string {
   const { what } = event;
   if (faultsAndEffects.includes(what)) return 'fault';
@@ -127,8 +128,8 @@ function areClose(earlier: StepEvent, later: StepEvent): boolean {
   return later.at - earlier.at < (isSlow ? 2 * second : 50 * millisecond);
 }
 
-function runsOf(events: readonly StepEvent[]): readonly Run[] {
-  const runs: Run[] = [];
+function runsOf(events: readonly StepEvent[]): readonly EventRun[] {
+  const runs: EventRun[] = [];
   let phase = 0;
   for (const event of events) {
     const run = runs.at(-1);
@@ -145,8 +146,11 @@ function runsOf(events: readonly StepEvent[]): readonly Run[] {
   return runs;
 }
 
-/** A timeout that leads to a win, or to a refusal because of an old log, is a cause and no mere repetition. */
-function campaignOutcomes(runs: readonly Run[]): (event: StepEvent) => string | undefined {
+/**
+ * Returns a function that tells whether an election timeout led to a win, or to a refusal because of an old log. Such a
+ * timeout must not count as a repetition of other timeouts.
+ */
+function campaignOutcomes(runs: readonly EventRun[]): (event: StepEvent) => string | undefined {
   const outcomes = new Map<string, string>();
   for (const event of runs.flatMap(({ events }) => events)) {
     if (event.what === 'leads' || event.what === 'elected')
@@ -157,14 +161,14 @@ function campaignOutcomes(runs: readonly Run[]): (event: StepEvent) => string | 
   return (event) => (event.what === 'timeout' ? outcomes.get(`${event.machine} ${event.term}`) : undefined);
 }
 
-/** The timeouts of different managers repeat each other. */
+/** The task or machine of an event. Empty for a timeout, so that the timeouts of all managers count as the same. */
 function actorOf(event: StepEvent): string {
   if (isTaskEvent(event) && event.rule !== 'global') return event.task;
   return 'machine' in event && event.what !== 'timeout' ? (event.machine ?? '') : '';
 }
 
-/** Marks the repetitions. Of those that tell the same about the same task or machine, it keeps only the last. */
-function withoutRepeats(runs: readonly Run[]): readonly Run[] {
+/** Marks the repetitions. Of runs with the same topics and the same tasks or machines, it keeps the first and last. */
+function withoutRepeats(runs: readonly EventRun[]): readonly EventRun[] {
   const outcomeOf = campaignOutcomes(runs);
   const seen = new Set<string>();
   let [cause, update]: readonly (StepEvent | undefined)[] = [];
@@ -190,8 +194,8 @@ function withoutRepeats(runs: readonly Run[]): readonly Run[] {
 }
 
 /** Joins the runs that have become neighbours. */
-function joined(runs: readonly Run[]): readonly Run[] {
-  const result: Run[] = [];
+function joined(runs: readonly EventRun[]): readonly EventRun[] {
+  const result: EventRun[] = [];
   for (const run of runs) {
     const earlier = result.at(-1);
     const isSamePhase = earlier?.phase === run.phase;
@@ -213,12 +217,12 @@ function joined(runs: readonly Run[]): readonly Run[] {
   return result;
 }
 
-function importanceOf({ events, isRepetition }: Run): number {
+function importanceOf({ events, isRepetition }: EventRun): number {
   const last = lastOf(events);
   const rank = dispensable.findIndex((kinds) => kinds.includes(last.what));
-  // A win is the last to go, because a later step can show how the winner steps down.
+  // A won election is left out last, because a later step can show how the winner steps down.
   if (rank < 0) return 2 * dispensable.length + Number(last.what === 'leads' || last.what === 'elected');
-  // What becomes of further slots, as in an update, explains how the chapter ends.
+  // Changes of further slots, as in an update, rank above other repetitions: they explain how the chapter ends.
   const isProgress =
     (last.what === 'started' || last.what === 'unhealthy') &&
     (last.nth === 1 || (isInProgress(last.update) && !last.isOutdated));
@@ -230,7 +234,7 @@ function importanceOf({ events, isRepetition }: Run): number {
 export function merge(events: readonly StepEvent[], max = maxGroups): readonly Group<StepEvent>[] {
   let runs = joined(withoutRepeats(runsOf(events)));
   const outcomeOf = campaignOutcomes(runs);
-  const weightOf = (run: Run): number =>
+  const weightOf = (run: EventRun): number =>
     outcomeOf(lastOf(run.events)) === 'won' ? 2 * dispensable.length - 1 : importanceOf(run);
   while (runs.length > max) {
     // Among equals, the middle of a chapter is left out first.

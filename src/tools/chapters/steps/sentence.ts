@@ -1,4 +1,4 @@
-// Turns a step into its sentence, in the language of a catalogue.
+// Turns a step (an event that a presentation stops at, see step.ts) into its sentence, in the reader's language.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { plain } from '../../../lab/base/sentence.ts';
@@ -21,12 +21,12 @@ import {
 
 type Texts = StepTexts & { readonly chapters: Pick<ChapterTexts, 'ends' | 'event' | 'translated'> };
 
-/** Of more topics in one step, only the first are stated. */
+/** A step states at most this many topics (`topicOf`), and only counts its other events. */
 const maxSentences = 4;
 
 export function sentenceOf({ merged }: Step, t: Texts): string {
   const topics = groupsOf(merged, topicOf);
-  const sentences = topics.slice(0, maxSentences).flatMap((events) => wordsOf(events, t));
+  const sentences = topics.slice(0, maxSentences).flatMap((events) => topicSentences(events, t));
   const others = topics.slice(maxSentences).flat().length;
   return t.sentences(sentences, others);
 }
@@ -34,7 +34,7 @@ export function sentenceOf({ merged }: Step, t: Texts): string {
 const sorted = (names: readonly string[]): readonly string[] => [...new Set(names)].sort(compareNatural);
 
 /** @param events the events of one topic */
-function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[] {
+function topicSentences(events: Group<StepEvent>, t: Texts): string | readonly string[] {
   const event = lastOf(events);
   const machines = sorted(events.flatMap((each) => ('machine' in each ? (each.machine ?? []) : [])));
   switch (event.what) {
@@ -69,7 +69,7 @@ function wordsOf(events: Group<StepEvent>, t: Texts): string | readonly string[]
     case 'update-started':
       return [t.updateStarted(event.service, event.formerImage, event.image), t.pace(event.config)];
     case 'excluded':
-      // Several reasons make a long sentence, and each card shows its own.
+      // Several reasons would make a long sentence, and the picture shows each reason on its machine's card.
       return event.reasons.length > 1 && event.machineCount <= maxMachinesWithReasons
         ? t.excludedMachines(event.service, sorted(event.reasons.flatMap((each) => each.machines)))
         : t.excluded(event.service, event.reasons);

@@ -1,4 +1,5 @@
-// Reports the verdicts of the scheduler's filters, the changes of tasks, the start of each update, and outages.
+// Watches a run for the service events from which the steps of a presentation are made (step.ts): nodes that the
+// scheduler's filters reject, changes of tasks, the start of each update, and outages.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { machineOutage } from '../../../lab/observe/cause/outages.ts';
@@ -139,7 +140,7 @@ function watchChanges(swarm: Swarm, onEvent: OnEvent): void {
       }
       const what = changes[status.state];
       if (what === undefined || (what === 'stopped' && before.status.state !== TaskState.Running)) continue;
-      // A machine that returns reports the tasks that it has lost, which is old news once they are replaced.
+      // Skip the failure of a task that is already replaced, which a machine reports when it comes back.
       if (what === 'failed' && before.desiredState > TaskState.Running) continue;
       const change = changeOf(what, task, state);
       if (what === 'placed' && change.rule !== 'global') {
@@ -156,7 +157,10 @@ function hasFailedCheck(swarm: Swarm, machine: string, { id }: Task): boolean {
   return swarm.memoryOf(machine)?.agent?.containers.get(id)?.health.status === 'unhealthy';
 }
 
-/** Reports an outage with its cause: a failed health check, a fault, or the managers' record of the last task's end. */
+/**
+ * Reports when a service has no healthy container left. The report waits until the cause is visible: a failed health
+ * check, a fault, or the end of the last task in the store.
+ */
 function watchOutages(swarm: Swarm, onEvent: OnEvent): void {
   const tracker = ContainerTracker.of(swarm);
   /** By the ID of each service that has been healthy since its last outage, the container that was healthy last. */
@@ -191,7 +195,10 @@ function watchOutages(swarm: Swarm, onEvent: OnEvent): void {
 
 type Choice = Pick<TaskEvent, 'rule' | 'spread'>;
 
-/** @param task one that has just got its node, where it may have taken the last room */
+/**
+ * Finds the rule by which the scheduler chose the node of a task that it has just placed. That node is left out of the
+ * check for other eligible nodes, because the task may have filled it.
+ */
 function choiceOf(task: Task, verdicts: readonly NodeVerdict[], state: Reader): Choice {
   const others = verdicts.filter(({ nodeId, failing }) => nodeId !== task.nodeId && failing.length === 0);
   const placed = state.tasksOfService(task.serviceId).filter((each) => each.nodeId !== '' && shouldRun(each));

@@ -1,5 +1,6 @@
-// Finds the lines of a script that are not known to leave the operator's computer alone. It follows every branch,
-// function, trap and called script with the values that the variables may have there, and runs nothing.
+// Audits a user's script before it is exported to run against a real swarm. The audit finds the lines that may act on
+// the operator's computer, where the exported script runs. It follows every branch, function, trap and called script
+// with the values that the variables may have there, and runs nothing.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import {
@@ -32,7 +33,7 @@ export interface UnsafeLine {
   readonly file: string;
   readonly line: number;
   readonly text: string;
-  /** With the remedy. */
+  /** Why the line is unsafe, and how to fix it. */
   readonly reason: string;
 }
 
@@ -45,7 +46,7 @@ interface Place {
 }
 
 /**
- * Of calls within calls, of those of one function, and of commands in all. A script of 1,000 lines needs a
+ * The limits on nested calls, on nested calls of one function, and on visited commands. A script of 1,000 lines needs a
  * few thousand commands.
  */
 const limits = { depth: 20, recursion: 2, commands: 100_000 };
@@ -209,12 +210,12 @@ export class Audit implements Context {
     for (const [name, values] of before) variables.set(name, values);
   }
 
-  /** One for each function or program that the name may stand for. */
+  /** Returns a check for each function or program that the command's name may stand for. */
   #calls(args: readonly string[]): readonly (() => void)[] {
     const { variables } = this;
     const name = this.relyOn(args[0] ?? '');
     const bodies = variables.get(`${name}()`).map((key) => this.#functions.get(key));
-    // Where the function is not defined, the guarded PATH has no such program either.
+    // Skip the branch in which the function is undefined: the restricted PATH has no program of that name either.
     const isOnlyFunction =
       bodies.some(Boolean) && !hasRule(name) && variables.get('PATH').join() === guardedPath;
     return bodies.map((body) => () => {

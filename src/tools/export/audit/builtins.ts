@@ -1,4 +1,4 @@
-// The rules for the builtins of bash. One that is not here is refused.
+// The audit's rules for bash builtins (audit.ts). A builtin without a rule is reported as unsafe.
 
 import { type CommandAudit, type Context, onMachine, safeOptions, Unsafe, words } from './context.ts';
 import { pathsOf, relative, requireInScratch } from './files.ts';
@@ -17,11 +17,11 @@ import {
   type Values,
 } from './values.ts';
 
-/** The PATH of a workload, which has the guards. */
+/** The PATH of an exported workload. It has only the allowed programs, and wrappers that check calls at run time. */
 export const guardedPath = `${scratchFolder}/../bin`;
 export const defaultIfs = ' \t\n';
 
-/** They decide which programs run, or where those write. */
+/** A script must not change these variables, because they decide which programs run, or where those write. */
 const guardedVariables =
   /^(?:PATH|HOME|TMPDIR|PWD|CDPATH|BASH_ENV|DOCKER_CONFIG|TAR_OPTIONS|LD_\w+|SWARMLAB_ENGINE)$/;
 
@@ -67,7 +67,7 @@ function declaring(command: string): CommandAudit {
   };
 }
 
-/** Their arguments are not plain: they only pass them on. */
+/** The rules for `export` and its like. They keep the marks of inherited variables (values.ts) in the values. */
 export const declarations: ReadonlyMap<string, CommandAudit> = new Map(
   words('export readonly local declare typeset').map((name) => [name, declaring(name)]),
 );
@@ -76,7 +76,7 @@ export function setArguments(args: readonly string[], { variables }: Context): v
   variables.set('@', [args.map((arg) => arg + quoteMark).join(separator)]);
 }
 
-/** A folder that may be missing leaves the script where it was. */
+/** If the folder may be missing, `cd` may fail, so the old folder stays a possible value of PWD. */
 const cd: CommandAudit = (args, context) => {
   const { variables, files } = context;
   const [path] = safeOptions(args, 'L P').operands;

@@ -1,11 +1,11 @@
-// The rules for `docker` and `curl`. The runner sees to it that they reach only the swarm, so these are about
-// what else they do.
+// The audit's rules for `docker` and `curl` (audit.ts). At run time, runner/stand-ins.sh lets both reach only the
+// swarm. So these rules check their other effects, such as writing local files or pushing to a registry.
 
 import { type CommandAudit, type Context, onMachine, safeOptions, Unsafe, words } from './context.ts';
 import { checkWrite, includeWhole } from './files.ts';
 import { anyName, isKnown, plain } from './values.ts';
 
-/** With any arguments, they act only on the engine, or on the configuration in the scratch folder. */
+/** These docker commands are safe with any arguments: they change only the engine, or the workload's own config. */
 const engineCommands =
   words(`attach commit config diff events exec help history images import info inspect kill list load login logout logs ls
   network node pause port prune ps pull remove rename restart rm rmi secret service stack start stats stop swarm system tag top
@@ -14,7 +14,7 @@ const composeCommands = words('build config down exec logs ps pull restart rm st
 const buildOptions = `t,tag= f,file= q,quiet build-arg= label= target= platform= network= progress= cache-from= secret= no-cache pull rm
   force-rm load`;
 
-/** Its arguments are not plain, so that the operator's variables still reach the swarm. */
+/** Calls `relyOn` only for arguments that decide safety, so the operator's other variables still reach the swarm. */
 export const docker: CommandAudit = (args, context) => {
   const { operands } = safeOptions(args, 'c,context= H,host= v,version help', true);
   const group = plain(operands[0] ?? '');
@@ -61,7 +61,7 @@ function unknownCommand(context: Context): Unsafe {
   );
 }
 
-/** runner/stand-ins.sh has those with a value too. */
+/** The safe options. runner/stand-ins.sh has its own list of the options that take a value. */
 const curlOptions = `s,silent S,show-error f,fail fail-with-body i,include I,head k,insecure L,location v,verbose N,no-buffer 4 6 compressed
   no-progress-meter retry-connrefused retry-all-errors X,request= d,data,data-raw,data-binary,json= H,header= A,user-agent= u,user=
   o,output= w,write-out= m,max-time= connect-timeout= retry= retry-delay= retry-max-time=`;

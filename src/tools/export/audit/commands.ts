@@ -1,4 +1,4 @@
-// Finds the rule for a command, and has those of the programs that start other programs.
+// Finds the audit's rule for a command (audit.ts). Also has the rules for launchers, such as `bash`, `env` and `xargs`.
 
 import {
   assign,
@@ -79,7 +79,7 @@ const launchers: Readonly<Record<string, CommandAudit>> = {
 
 const allow: CommandAudit = () => {};
 
-/** The runner has its own programs of these names. */
+/** The exported script replaces these programs with its own wrappers (runner/stand-ins.sh). */
 const standIns: Readonly<Record<string, CommandAudit>> = {
   lab,
   docker,
@@ -108,7 +108,7 @@ const printf: CommandAudit = ([first = '', second = ''], context) => {
   if (first.startsWith('-v')) assign(context.relyOn(first.slice(2) || second), unknown, context);
 };
 
-/** The workload's PATH lacks git, as swarmlab does. If the script appends the operator's, these commands only read. */
+/** Allows only git commands that read. git is available only if the script appends the operator's PATH to its own. */
 const git: CommandAudit = (args, context) => {
   if (!/^(?:(?:rev-parse|describe)\b|branch --show-current$|--version$)/.test(args.join(' ')))
     throw new Unsafe(
@@ -116,7 +116,7 @@ const git: CommandAudit = (args, context) => {
     );
 };
 
-/** For a program whose work cannot simply move to a machine. */
+/** The advice for an unsafe program: usually to run it over `ssh`, which does not suit `scp` and its like. */
 function remedyFor(program: string, context: Context): string {
   const [first] = context.machines;
   if (program === 'scp' || program === 'rsync') return `copy with \`ssh ${first} 'cat >FILE' <FILE\``;

@@ -1,4 +1,4 @@
-// What the rules of the audit work with.
+// The types and helpers that the rules of the audit (audit.ts) share. A rule checks the calls of one command.
 
 import type { CommandNode, ScriptNode } from '../../../lab/bash/syntax.ts';
 import { ToolFailure } from '../../../simulation/text/failure.ts';
@@ -15,7 +15,10 @@ export interface Context {
   readonly files: ScratchFiles;
   /** The names of the simulated machines. */
   readonly machines: readonly string[];
-  /** Makes a value plain. The runner then hides the operator's variables that could change it. */
+  /**
+   * Returns the value without the marks of inherited variables (values.ts). The audit now relies on those variables
+   * being unset, so the exported script removes them from the workload's environment.
+   */
   relyOn(value: string): string;
   /** Checks a command of the syntax tree. */
   visit(command: CommandNode): void;
@@ -33,7 +36,7 @@ export interface Context {
 /** Checks one call of a command, and follows its effect on the variables. @throws Unsafe */
 export type CommandAudit = (args: readonly string[], context: Context) => void;
 
-/** @throws Unsafe if a parser of swarmlab's own tools rejects the text */
+/** Runs the parser of a simulated tool, such as sed. @throws Unsafe if the parser rejects the text */
 export function understood<T>(what: string, parse: () => T): T {
   try {
     return parse();

@@ -1,14 +1,14 @@
-// What a command substitution prints, for the commands with which scripts make paths and read their settings.
+// Predicts for the audit (audit.ts) what `$(COMMAND)` prints, for commands that build paths or read settings.
 
 import type { Context } from './context.ts';
 import { includeNamed, pathsOf } from './files.ts';
 import { anyName, anyText, isKnown, ownProcess, temporaryFolder, unknown, type Values } from './values.ts';
 
-/** The name of a service has neither dots nor slashes. */
+/** Docker commands that print names or IDs of services. Those have neither dots nor slashes, so `anyName` fits. */
 const listsServices =
   /^(?:service (?:ls|list)|stack services)(?: \w\S*)? (?:-q|--quiet|--format[ =]\{\{ ?\.(?:Name|ID) ?\}\})(?: \w\S*)?$/;
 
-/** @param args a command that is no function */
+/** The possible outputs of a builtin or program, given its name and arguments. `unknown` for most commands. */
 export function outputOf([name, ...args]: readonly string[], context: Context): Values {
   const operands = args.filter((arg) => !arg.startsWith('-'));
   const [first = ''] = operands;
@@ -24,7 +24,7 @@ export function outputOf([name, ...args]: readonly string[], context: Context): 
     case 'readlink':
     case 'realpath':
       return isOnePath && (name === 'realpath' || args.length > 1)
-        ? [...pathsOf(first, context).map((path) => path ?? anyText), ...unlessPlaced(first, context)]
+        ? [...pathsOf(first, context).map((path) => path ?? anyText), ...emptyIfFolderMissing(first, context)]
         : unknown;
     case 'mktemp': {
       if (args.some((arg) => /^-\w*p|^--tmpdir=/.test(arg))) return unknown;
@@ -32,7 +32,7 @@ export function outputOf([name, ...args]: readonly string[], context: Context): 
       const template = `${isTemporary ? `${temporaryFolder}/` : ''}${first || 'XXX'}`;
       // macOS also takes a template without XXX.
       if (!/X{3}[^X/]*$/.test(template)) return ['', `${template}${anyName}`];
-      return [template.replace(/X{3,}(?=[^X/]*$)/, anyName), ...unlessPlaced(template, context)];
+      return [template.replace(/X{3,}(?=[^X/]*$)/, anyName), ...emptyIfFolderMissing(template, context)];
     }
     case 'date':
       if (!args.some((arg) => /^\+(?:[\w:-]|%[YymdHMSsFTN])(?:[\w:.-]|%[YymdHMSsFTN])*$/.test(arg)))
@@ -52,14 +52,14 @@ export function outputOf([name, ...args]: readonly string[], context: Context): 
   }
 }
 
-/** A tool fails, and prints nothing, if the folder of its path is missing. */
-function unlessPlaced(path: string, context: Context): Values {
+/** Returns `['']` if the folder of a path may be missing, because the tool then prints nothing. Otherwise `[]`. */
+function emptyIfFolderMissing(path: string, context: Context): Values {
   const folder = path.replace(/[^/]*\/*$/, '');
   includeNamed(folder, context);
-  const isPlaced = pathsOf(folder, context).every(
+  const folderExists = pathsOf(folder, context).every(
     (each) => each !== undefined && context.files.isFolder(each),
   );
-  return path !== '' && (folder === '' || isPlaced) ? [] : [''];
+  return path !== '' && (folder === '' || folderExists) ? [] : [''];
 }
 
 /** Whether a command only selects or joins lines, or strips their comments and spaces. */
@@ -69,7 +69,7 @@ function keepsSettings([name, ...args]: readonly string[]): boolean {
   return name === 'cat' || name === 'grep' || name === 'egrep' || (name === 'tr' && args[0] === '-d');
 }
 
-/** The texts that a command may read. One is undefined if it is not known. */
+/** For each file that a command may read, its possible texts. An item is undefined if they are not known. */
 function inputsOf(
   [name = '', ...args]: readonly string[],
   context: Context,
@@ -82,7 +82,8 @@ function inputsOf(
 }
 
 /**
- * For a pipeline such as `grep -v '^#' .env | xargs`: the names in the file. Undefined for any other pipeline.
+ * Returns the names of the variables in the file that a pipeline such as `grep -v '^#' .env | xargs` reads.
+ * Undefined for any other pipeline.
  * @param stages for each command, the lists of arguments that it may have
  */
 export function settingsFrom(

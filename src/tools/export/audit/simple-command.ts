@@ -1,4 +1,4 @@
-// Expands the assignments, arguments and redirections of one command.
+// Expands the assignments, arguments and redirections of one command to their possible values, for audit.ts.
 
 import type { Assignment, Command, CommandNode, ScriptNode, WordNode } from '../../../lab/bash/syntax.ts';
 import { assign, declarations } from './builtins.ts';
@@ -49,7 +49,7 @@ export function argumentsOf({ name, args }: SimpleCommand, context: Context): re
   return combinations([names, ...expanded], separator).map((line) => {
     const items = itemsOf(line).map((item) => item.replaceAll(quoteMark, ''));
     const [command = ''] = items;
-    // An argument that is missing here could come from the operator's environment.
+    // An argument that expands to nothing must stay empty, so hide the operator's variables that could fill it.
     if (!isHarmless(command) && !line.startsWith(`docker${separator}`))
       for (const item of line.split(separator)) if (itemsOf(item).length === 0) context.relyOn(item);
     return items;
@@ -63,7 +63,7 @@ export function arraysOf({ args }: SimpleCommand, context: Context): readonly (r
   );
 }
 
-/** An argument of `local` or its like. Of an array it has only the name. */
+/** Expands an argument of `local`, `export` or their like. For an array, it returns only the name (see `arraysOf`). */
 function declaredBy(word: WordNode, context: Context): Values {
   if (word.assignment !== undefined) return [word.assignment.name];
   const [first] = word.parts;
@@ -78,7 +78,7 @@ function commandsOf({ statements }: ScriptNode): readonly (readonly SimpleComman
   return simple.flat().length === pipelines.flat().length ? simple : undefined;
 }
 
-/** The arguments that `$(cat .env | xargs)` makes. */
+/** The `NAME=value` arguments that a word such as `$(cat .env | xargs)` expands to. Undefined for any other word. */
 function settingsIn({ parts: [part, ...rest] }: WordNode, context: Context): Values | undefined {
   if (part?.type !== 'CommandSubstitution' || rest.length > 0) return undefined;
   const [pipeline, ...others] = commandsOf(part.body) ?? [];

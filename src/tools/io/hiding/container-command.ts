@@ -1,5 +1,5 @@
-// Finds a container's command before an engine gets it. A command that fails in the client, for example because the
-// engine is down, is still a part of the plan and of the report.
+// Finds a container's command in a docker command line or a file, so that secrets in it can be masked. That cannot wait
+// until an engine gets the command: a line that fails in the client still appears in saved plans and in reports.
 
 import { flagsOf, subcommand } from '../../../simulation/docker/command-line/command.ts';
 import { findCommand, parseCommandLine } from '../../../simulation/docker/command-line/parse.ts';

@@ -1,4 +1,5 @@
-// Runs a sweep through a Redis queue, from which `swarmlab worker` takes its shards.
+// Runs a sweep (a series of simulated runs, such as a campaign) through a Redis queue. The runs are split into shards
+// of a few seeds. Each shard is one BullMQ job, which a `swarmlab worker` takes and executes.
 
 import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
@@ -76,13 +77,13 @@ class Dispatcher<Outcome> {
   readonly #shards: Iterator<readonly string[]>;
   /** The shards that wait or are in progress, by job ID. */
   readonly #pending = new Map<string, Job>();
-  /** Characters of the longest shard. */
+  /** The length of the longest job so far, in characters of JSON. */
   #longest = 0;
   /** Why some seeds have no outcome. */
   readonly #errors: string[] = [];
   /** Emits `wake` when there may be something to do. */
   readonly #wakeups = new EventEmitter();
-  /** Redis may have lost shards, or their events. */
+  /** Set when Redis may have lost shards or their events, so that the pending shards must be added again. */
   #needsResubmit = false;
   /** Whether `#wake` was called since the queue was last updated. */
   #wasWoken = false;
@@ -95,7 +96,7 @@ class Dispatcher<Outcome> {
     this.#shards = shardsOf(sweep.runs);
     this.#queue = new link.bullmq.Queue<Job, string>(queueName, {
       ...link.settings,
-      // The events have the outcomes, and a sweep that was killed leaves nothing.
+      // Remove finished jobs at once: the events carry the outcomes, and a killed sweep must leave no results behind.
       defaultJobOptions: { removeOnComplete: true, removeOnFail: true, attempts: maxAttempts },
       streams: { events: { maxLen: maxEvents } },
     });
@@ -207,13 +208,13 @@ class Dispatcher<Outcome> {
     }
   }
 
-  /** Shards that a worker has started stay. An event reports each one that is removed. */
+  /** Removes the shards that no worker has started. A `removed` event then deletes each from `#pending`. */
   async #removeWaiting(): Promise<void> {
     await Promise.all(Array.from(this.#pending.keys(), (id) => this.#queue.remove(id)));
   }
 }
 
-/** None if the text is damaged. */
+/** Parses a worker's result. Returns no outcomes if the text is damaged. */
 function outcomesIn<Outcome>(text: string, { read }: QueueResults<Outcome>): readonly Outcome[] {
   try {
     return read(text);
