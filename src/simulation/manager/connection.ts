@@ -10,11 +10,12 @@ import { unreachable } from '../sim/assert.ts';
 export type Connection =
   /** Everything sent is acknowledged. */
   | { readonly state: 'idle' }
-  /** Not used since either manager restarted. If the peer turns out to be silent, it was never established. */
+  /** Not used since either manager restarted. If the peer is silent, the connection counts as never established. */
   | { readonly state: 'new'; readonly elapsed: number | undefined }
   /**
-   * Data has been unacknowledged for `elapsed`, and TCP retransmits it. `slow` selects the schedule. `early`: all
-   * that data belongs to the first session of this manager's agent.
+   * Data has been unacknowledged for `elapsed`, and TCP retransmits it. `slow` selects the slower retransmission
+   * schedule. `early` is set if all that data belongs to the first session of this manager's own agent (see
+   * `earlyStallCorrectedAt`).
    */
   | {
       readonly state: 'unacknowledged';
@@ -41,8 +42,8 @@ const arpTimeout = 3 * arpInterval;
 const backoff = { base: second, multiplier: 1.6, max: 8 * second, jitter: 0.2 };
 
 /**
- * Silence is only noticed after the send timeout (R-R38), because Raft's responses stand in for TCP's
- * acknowledgements. The retransmissions before that are not simulated.
+ * The earliest time of a simulated retransmission. Silence is only noticed after the send timeout (R-R38), because
+ * Raft's responses stand in for TCP's acknowledgements. The retransmissions before that are not simulated.
  */
 const firstProbe = 3 * second;
 
@@ -64,7 +65,10 @@ function retransmissionSchedule(longestTimeout: number): {
   return { times, giveUpAt: at };
 }
 
-/** The ARP entry fails after a random time: before the eighth retransmission, or else before the ninth. */
+/**
+ * The two limits of the retransmission timeout. The ARP entry fails after a random time: before the eighth
+ * retransmission, or else before the ninth.
+ */
 const longestTimeouts = { fast: 128 * minRetransmissionTimeout, slow: 256 * minRetransmissionTimeout };
 const eighthRetransmission = 255 * minRetransmissionTimeout;
 const retransmissions = {
@@ -73,10 +77,12 @@ const retransmissions = {
 };
 
 /**
- * A real agent's first session has its own connection (R-R187), so this one stalls only with the next session, one
- * call timeout later. The clock is set back at this time, between two retransmissions. In a shorter outage, the
- * stalled connection stands in for that session's own retransmissions. The delay was recorded only for a leader that
- * has been replaced, so a manager that is still without a leader does not get it.
+ * When a stall that is marked `early` has lasted this long, its elapsed time is reduced by one agent call timeout.
+ *
+ * A real agent's first session has its own connection (R-R187), so the real connection between the managers stalls only
+ * with the agent's next session, one call timeout later. The correction falls between two retransmissions. Until then,
+ * the stalled connection stands in for the first session's own retransmissions. The delay was recorded only after a
+ * leader had been replaced, so the correction is skipped on a manager that still has no leader.
  */
 const earlyStallCorrectedAt = 40 * second;
 
@@ -86,7 +92,7 @@ export const maxReconnectDelay = Math.ceil(longestTimeouts.slow / second) * seco
 export const idle: Connection = { state: 'idle' };
 export const unused: Connection = { state: 'new', elapsed: undefined };
 
-/** Whether a message gets onto the network. Behind an unanswered retransmission it times out (R-R231). */
+/** Whether a message gets onto the network. A message behind an unanswered retransmission times out (R-R231). */
 export function isUsable(connection: Connection): boolean {
   if (connection.state === 'unacknowledged') return connection.elapsed <= firstProbe;
   return connection.state === 'idle' || connection.state === 'new';

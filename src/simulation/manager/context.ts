@@ -21,11 +21,11 @@ export interface LogEnd {
 export type VoteRefusal =
   | { readonly reason: 'voted'; readonly for: string }
   | { readonly reason: 'old log'; readonly own: LogEnd; readonly candidate: LogEnd }
-  /** That term has been won. */
+  /** The manager already knows the leader of that term. */
   | { readonly reason: 'has leader'; readonly leader: string }
-  /** It has heard from the leader within the base election timeout, and sends no response (R-R58). */
+  /** The manager has heard from the leader within the base election timeout, and sends no response (R-R58). */
   | { readonly reason: 'lease'; readonly leader: string; readonly seconds: number }
-  /** It sends no response (R-R59). */
+  /** The manager is in a later term than the candidate, and sends no response (R-R59). */
   | { readonly reason: 'later term'; readonly term: number };
 
 /** The events that a manager reports to observers. */
@@ -42,7 +42,7 @@ export type ManagerNote =
       readonly term: number;
       readonly refusal: VoteRefusal;
     }
-  /** Uncommitted entries have given way to those of the leader of `term`. */
+  /** Uncommitted entries were overwritten by entries from the leader of `term`. */
   | {
       readonly kind: 'raft.discarded';
       readonly entries: readonly Entry<EntryData>[];

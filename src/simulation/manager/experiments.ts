@@ -1,4 +1,4 @@
-// What a test or a learner can make a manager do. Docker has no such commands.
+// Lets tests and lessons force an election or a leadership transfer. Docker has no such commands.
 
 import { campaign, transferLeadership } from '../raft/index.ts';
 import type { ManagerContext } from './context.ts';
@@ -6,7 +6,7 @@ import { raftEnvironment } from './raft-environment.ts';
 import { runRounds } from './round.ts';
 import type { ManagerState } from './state.ts';
 
-/** Does what the last tick of the timeout does. A leader has no election timeout. */
+/** Starts an election as if the manager's election timeout had expired. Does nothing on a leader. */
 export function expireElectionTimeout(context: ManagerContext, manager: ManagerState): void {
   const { raft } = manager;
   if (manager.expelled || raft.role === 'leader') return;

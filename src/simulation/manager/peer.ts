@@ -40,13 +40,14 @@ export type PeerMessage = Dialled &
   (
     | { readonly kind: 'raft'; readonly message: RaftMessage }
     /**
-     * The response to a message from a removed member (R-R42). Messages carry no certificate, so the member checks
-     * whether the responder would have refused its own (R-R244).
+     * The response to a message from a removed member (R-R42). A real manager refuses a blacklisted node's certificate
+     * before it sends this response (R-R244). Simulated messages carry no certificate, so the removed member ignores
+     * the response if its node is in `blacklist`.
      */
     | { readonly kind: 'raft.removed'; readonly raftId: number; readonly blacklist?: readonly string[] }
     /**
-     * TCP's acknowledgement, where no Raft message stands in for it: of a message that reached a manager with another
-     * Raft ID, or of a forwarded call.
+     * A TCP acknowledgement. It is sent only where no Raft response follows: for a message that reached a manager with
+     * another Raft ID, or for a forwarded call.
      */
     | { readonly kind: 'raft.delivered'; readonly raftId: number }
     /**

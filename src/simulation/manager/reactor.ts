@@ -20,7 +20,10 @@ export interface ReactorContext<Timer, Job> {
   readonly nodeId: string;
   /** How often this manager has been leader before, since it started. */
   readonly endedLeaderships: number;
-  /** While the reactors start: whether the dispatcher has leaked, and so marks no node as unknown (R-R246). */
+  /**
+   * Whether the dispatcher has leaked from an earlier leadership (dispatcher/leak.ts), and so marks no node as unknown
+   * (R-R246). Valid only while the reactors start.
+   */
   readonly keepsNodeStates?: boolean;
   /** The committed state. Only a transaction changes it. */
   readonly store: Reader;
@@ -43,7 +46,10 @@ export interface ReactorContext<Timer, Job> {
   newId(): string;
   /** Queues `job` for the writer: first come, first served, one transaction in flight (R-R200). */
   request(job: Job): void;
-  /** Reports that a simplification has applied, unless this manager's engine has `fix`. Has no other effect. */
+  /**
+   * Reports that the simulation differs from Docker here. Skipped if this manager's engine version has the change
+   * `fix`, which removes the difference. Has no other effect.
+   */
   simplified(simplification: Simplification, fix?: EngineChange): void;
 }
 

@@ -56,7 +56,7 @@ export interface Join {
 /** The state of one leadership term, from when the leader is announced (R-R24). */
 export interface Leadership {
   readonly term: number;
-  /** Undefined until the first transaction of a new leader is committed. */
+  /** The state of each reactor. Undefined only while the reactors are starting. */
   reactors: States | undefined;
   readonly queue: ReactorJob[];
   inFlight: InFlight | undefined;
@@ -115,11 +115,14 @@ export interface ManagerState {
   nextRequest: number;
   /** The round that is being saved (R-R17). */
   round: Ready<EntryData, SnapshotData> | undefined;
-  /** Whether it has won the election, announced or not. */
+  /** Whether this manager has won the election, even if its reactors have not started yet. */
   elected: boolean;
-  /** When it won that election, on this manager's clock. */
+  /** When this manager won that election, on its own clock. */
   electedAt?: number | undefined;
-  /** When it was deposed, if its last leadership was so brief that it may have leaked its dispatcher (R-R246). */
+  /**
+   * When this manager was deposed, if that leadership was so brief that its dispatcher may still be running
+   * (dispatcher/leak.ts, R-R246).
+   */
   brieflyLedAt?: number | undefined;
   leadership: Leadership | undefined;
   /** How many leaderships of this manager have ended since it started (R-O133). */
@@ -131,7 +134,7 @@ export interface ManagerState {
   /** By the agent's host, the last session call that has arrived on a connection to this manager. */
   sessionCalls?: Map<string, number> | undefined;
   snapshotIndex: number;
-  /** Whether it has learned that it was removed from the Raft group; the manager has stopped then (R-R44). */
+  /** Whether this manager has learned that it was removed from the Raft group, and has therefore stopped (R-R44). */
   expelled: boolean;
 }
 

@@ -3,7 +3,7 @@
 
 import { ParseFailure } from './failure.ts';
 
-/** Also the oldest that is simulated. */
+/** The default version, which is also the oldest simulated version. */
 export const defaultEngine = '28.2.2';
 export const newestEngine = '29.7.2';
 
@@ -39,7 +39,7 @@ export const changedIn = {
 
 export type EngineChange = keyof typeof changedIn;
 
-/** moby: daemon/config/config.go */
+/** The API versions that each release serves (moby: daemon/config/config.go). */
 const apiRanges = [
   { since: defaultEngine, oldest: '1.24', newest: '1.50' },
   { since: '28.3.0', oldest: '1.24', newest: '1.51' },
@@ -84,7 +84,7 @@ export function releaseOf(reported: string): Release {
 }
 
 export function hasChange(reported: string, change: EngineChange): boolean {
-  // Each request asks, and the default engine is older than every change.
+  // Fast path, because this runs for every request. The default engine is older than every change.
   if (reported === defaultEngine) return false;
   return !isOlder(releaseOf(reported).version, changedIn[change]);
 }
@@ -94,7 +94,7 @@ export function firstWithApi(version: string): string | undefined {
   return apiRanges.find(({ newest }) => !isOlder(newest, version))?.since;
 }
 
-/** Expands `28` and `29`. */
+/** Expands `28` and `29` to full versions. Returns any other text unchanged. */
 export function fullVersion(text: string): string {
   return [defaultEngine, newestEngine].find((version) => version.split('.')[0] === text) ?? text;
 }

@@ -1,4 +1,4 @@
-// The forms of a health test that Docker accepts, and that can never pass (R-O8).
+// Detects and corrects health check commands (`test`) that Docker accepts, but that can never pass (R-O8).
 
 /**
  * - `no type`: the list does not start with `CMD`, `CMD-SHELL` or `NONE`. The daemon never runs it.
@@ -8,10 +8,16 @@
  */
 export type TestMistake = 'no type' | 'no command' | 'one word' | 'lost arguments';
 
-/** A path may have a space, so it counts only before an option, another path, an operator or a URL. */
+/**
+ * Matches a command with arguments. A path may contain a space, so after a leading `/` or `.`, a space counts only if
+ * an option, another path, an operator or a URL follows.
+ */
 const commandLine = /^[^/.]\S*\s|\s(?:[-/|&]|\w+:\/\/)/;
 
-/** Follows `getProbe` and `cmdProbe.run` in moby's daemon/health.go. An empty test inherits the image's. */
+/**
+ * The mistake in a health test; undefined if it has none. Follows `getProbe` and `cmdProbe.run` in moby's
+ * daemon/health.go. An empty test inherits the image's.
+ */
 export function mistakeIn([type = 'NONE', program, argument]: readonly string[] = []):
   | TestMistake
   | undefined {
@@ -23,7 +29,7 @@ export function mistakeIn([type = 'NONE', program, argument]: readonly string[] 
   return commandLine.test(program) ? 'one word' : undefined;
 }
 
-/** The test that the author of a mistaken one has meant. Undefined if it has no command. */
+/** Rewrites a mistaken test as its author probably meant it. Returns undefined if the test has no command. */
 export function correctedTest([first = '', ...rest]: readonly string[]): readonly string[] | undefined {
   const [, type = '', start = first] = /^\s*(cmd[-_ ]shell|cmd|none)(?:,?\s+|$)(.*)$/is.exec(first) ?? [];
   if (/none/i.test(type)) return ['NONE'];

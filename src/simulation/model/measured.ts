@@ -1,5 +1,6 @@
-// What depends on the speed of real machines. Most of it was recorded on Docker Engine 28.5.2, on a machine with
-// two cores (test/conformance/real-swarm/overlays): the odds while it was idle, and the times while it was busy.
+// Times and probabilities that depend on the speed of real machines. Most were recorded on Docker Engine 28.5.2, on a
+// machine with two cores (test/conformance/real-swarm/overlays): the odds while it was idle, and the times while it was
+// busy.
 
 import type { Ratio } from '../sim/fault.ts';
 import { millisecond, second } from './duration.ts';
@@ -7,23 +8,29 @@ import type { DurationRange } from './images/image-behaviour.ts';
 
 /** A stopping daemon in a swarm spends at least this long on its containers, however fast they are. */
 export const leastContainerStopTime = 600 * millisecond;
-/** What it needs besides. */
+/** How long a stopping daemon needs to exit after its containers have stopped. */
 export const daemonStopTime: DurationRange = { min: 1_450 * millisecond, spread: 250 * millisecond };
-/** From the exit of a daemon, or the end of a boot, until the next daemon runs. */
+/** The time from the exit of a daemon, or the end of a boot, until the next daemon runs. */
 export const daemonStartTime: DurationRange = { min: second, spread: 2 * second };
-/** From the start of a shutdown until the containers on overlays are removed: a pause of 2 s, and their networks. */
+/**
+ * The time from the start of a shutdown until the containers on overlays are removed: a pause of 2 s, plus the removal
+ * of their networks.
+ */
 export const containerRemovalTime = 2_250 * millisecond;
 
-/** How long the name of a restarted engine may take to reach all workers. */
+/** How long the new gossip name of a restarted engine may take to reach all workers. */
 export const newNameTime = second;
-/** That one of them has not heard it when its sync arrives. The number of workers made little difference. */
+/**
+ * The probability that a worker does not know that name yet when the engine's bulk sync arrives
+ * (agent/network/bulk-sync.ts). The number of workers made little difference.
+ */
 export const unheardNameOdds: Ratio = { num: 6, den: 8 };
-/** That two overlays that a node joins at once have their syncs with a given common peer at the same time. */
+/** For a node that joins two overlays at once, the probability that their bulk syncs with a given peer collide. */
 export const syncCollisionOdds: Ratio = { num: 17, den: 144 };
 
 /**
- * From the start of a container until its engine can report an exit, however soon the program ends. Recorded on
- * Docker Engine 26.1.5, as the time between the events `start` and `die`.
+ * The time from the start of a container until its engine can report an exit, however soon the program ends. Recorded
+ * on Docker Engine 26.1.5, as the time between the events `start` and `die`.
  */
 export const earliestExitReport: DurationRange = { min: 100 * millisecond, spread: 70 * millisecond };
 

@@ -1,6 +1,9 @@
-// What a run was asked for and did not simulate. `observe/not-simulated.ts` keeps the list.
+// Types for reporting features that a run needed and the simulator lacks. `observe/not-simulated.ts` collects them.
 
-/** Something that is not simulated. The code that refuses or skips it makes this, and its message from it. */
+/**
+ * Something that is not simulated. The code that refuses or skips it creates this record, and builds its error message
+ * from the record.
+ */
 export interface Omission {
   /** One sentence without a full stop: what was not simulated, and what happened instead. It identifies the entry. */
   readonly what: string;
@@ -10,28 +13,30 @@ export interface Omission {
   readonly subject?: string;
 }
 
-/** @param separator Docker's messages have a colon before a remedy */
+/** Formats an omission and its remedy. Pass `: ` as the separator for a message in Docker's style. */
 export function omissionText({ what, remedy }: Omission, separator: '; ' | ': ' = '; '): string {
   return remedy === undefined ? what : what + separator + remedy;
 }
 
-/** As a program says it: after its name. */
+/** Prefixes an omission with a program's name, as in the program's error messages. */
 export function omissionOf(program: string, { what, remedy }: Omission): Omission {
   return { what: `${program}: ${what}`, ...(remedy !== undefined && { remedy }), subject: program };
 }
 
 /** A simplification that applied in a run, and can turn a violation into a pass. */
 export interface Simplification extends Omission {
-  /** The ID of its caveat. Users write it under `accept:`, so it never changes. */
+  /** The ID of the caveat that reports it. Users write it under `accept:`, so it never changes. */
   readonly id: string;
-  /** It is about how the swarm reacts to faults or to timing, and so is nothing that a workload asks for. */
+  /** Set if it concerns how the swarm reacts to faults or timing, and not a feature that a workload uses. */
   readonly isIncidental?: true;
 }
 
 export interface NotSimulatedEntry extends Omission, Partial<Pick<Simplification, 'id' | 'isIncidental'>> {
-  /** `command` is one of a machine, or an option of it. `route` is one of the Engine API, or a field of its request. */
+  /** `command`: a command on a machine, or one of its options. `route`: an Engine API route, or a request field. */
   readonly kind: 'command' | 'route' | 'container command' | 'health check' | 'job' | 'simplification';
-  /** Where it was asked for, such as `backup.sh: line 3` or `GET /images/search`. Absent if in no single place. */
+  /**
+   * Where it was asked for, such as `backup.sh: line 3` or `GET /images/search`. Absent if it has no single location.
+   */
   readonly locations?: readonly string[];
 }
 

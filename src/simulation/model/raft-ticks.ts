@@ -3,9 +3,9 @@
 import { defaultClusterSpec } from './defaults.ts';
 import { second } from './duration.ts';
 
-/** A manager uses those of its own daemon. The cluster's spec only shows those of its founder (R-R2). */
+/** Each manager uses its own daemon's ticks. The cluster's spec only shows those of the first manager (R-R2). */
 export interface RaftTicks {
-  /** The shortest election timeout. The longest is one less than twice as long (R-R3). */
+  /** The shortest election timeout. The longest is `2 * electionTick - 1` (R-R3). */
   readonly electionTick: number;
   /** The time between two heartbeats of a leader. */
   readonly heartbeatTick: number;

@@ -1,7 +1,8 @@
-// A node's session expires after three heartbeat periods of silence, no sooner and no later (I-40, I-41;
-// R-R168, R-R169). A node that a new leader is waiting for gets six periods (R-R156). Silence is not measured
-// while a registration is waiting to be written. A leaked dispatcher marks nodes down early, and waits for none that
-// has not registered (R-R246).
+// A node's session expires after three heartbeat periods of silence, no sooner and no later (I-40, I-41; R-R168,
+// R-R169). A node that a new leader is waiting for gets six periods (R-R156). Silence is not measured while a
+// registration is waiting to be written. A leaked dispatcher, which still runs from an earlier leadership
+// (manager/dispatcher/leak.ts), marks nodes down early, and sets no new timer for a node that has not registered
+// (R-R246).
 
 import type { DispatcherState } from '../../manager/dispatcher/state.ts';
 import type { ManagerState } from '../../manager/state.ts';
@@ -23,7 +24,10 @@ interface Contact {
   readonly session: string | undefined;
   /** Virtual time. */
   readonly at: number;
-  /** The leadership predates watching, so the contact may have been earlier, with a different period. */
+  /**
+   * Set if the real contact may have been earlier, or had another period: the leadership began before the checks did,
+   * or a `rephase` or `reseed` fault has shifted the periodic timers.
+   */
   readonly mayBeEarlier: boolean;
   /** The heartbeat period in force at that time. */
   readonly period: number;

@@ -1,12 +1,13 @@
-// No state crosses between swarms (R-R260). A machine answers a message of another swarm with a refusal at most, the
-// members of a Raft group have certificates of one swarm, and a node knows only the networks and endpoints of its own.
+// No state crosses between swarms (R-R260). A machine either ignores a message from another swarm or refuses the
+// connection. All members of a Raft group have certificates of the same swarm. A node knows only the networks and
+// endpoints of its own swarm.
 
 import { swarmIdOf } from '../../cluster/membership/identity.ts';
 import type { SwarmTypes } from '../../cluster/types.ts';
 import { isRefusal } from '../harness/event-scope.ts';
 import { type Invariant, memoryOf } from '../harness/invariant.ts';
 
-/** Any other error shows that a handler has seen the call. */
+/** Whether a response only refuses the connection. An error other than `Unavailable` comes from a call's handler. */
 function refusesConnection(body: SwarmTypes['body']): boolean {
   if (body.kind !== 'reply') return isRefusal(body);
   return 'error' in body.reply && body.reply.error.code === 'Unavailable';
@@ -16,7 +17,7 @@ export const separateSwarms: Invariant = {
   id: 'membership/separate-swarms',
   name: 'no state crosses between swarms',
   watch(assert, { history, world }) {
-    /** By network ID, the swarm of the first node that has known it. */
+    /** By network ID, the swarm of the first node that had the network. */
     const owners = new Map<string, string | undefined>();
     const isOwn = (networkId: string, swarmId: string | undefined): boolean =>
       (owners.get(networkId) ?? swarmId) === swarmId;

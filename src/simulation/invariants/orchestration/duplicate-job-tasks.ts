@@ -1,5 +1,6 @@
-// The traces of Docker's leaked job orchestrators (R-O133) in the store. `jobCompletions` checks that nothing
-// else creates them.
+// Finds duplicate job tasks in the store. SwarmKit does not stop the job orchestrator when a leadership ends, so a
+// manager that leads again runs several, and each creates the missing tasks (R-O133). `jobCompletions` checks that
+// duplicates have no other cause.
 
 import type { Service, Task } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
@@ -17,7 +18,7 @@ export function countedTasks(state: Reader, { id, jobStatus }: Service): readonl
     );
 }
 
-/** The counted tasks of a job that share their slot or node with another one. */
+/** The `countedTasks` of a job that are meant to run and share their slot or node with another such task. */
 export function duplicateTasks(state: Reader, service: Service): readonly Task[] {
   const tasks = countedTasks(state, service).filter(isMeantToRun);
   const counts = new Map<string, number>();
@@ -26,8 +27,8 @@ export function duplicateTasks(state: Reader, service: Service): readonly Task[]
 }
 
 /**
- * Whether a replicated job has more tasks than completions. It then starts new ones without end, unless its
- * concurrency is above its completions (R-O134).
+ * Whether a replicated job has more tasks than completions. Such a job starts new tasks forever, unless its maximum
+ * concurrency exceeds its total completions (R-O134).
  */
 export function hasOvershot(state: Reader, service: Service): boolean {
   const { mode } = service.spec;

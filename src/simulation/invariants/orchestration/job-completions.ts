@@ -1,6 +1,7 @@
-// Each iteration of a job runs once per slot or per schedulable node, within its concurrency limit, until all
-// tasks are complete (R-O58 to R-O68). Tasks of earlier iterations are stopped. The only exception is Docker's
-// own bug: one more task for each earlier leadership of the leader, and what follows from it (R-O133, R-O134).
+// Each iteration of a job runs once per slot or per schedulable node, within its concurrency limit, until all tasks are
+// complete (R-O58 to R-O68). Tasks of earlier iterations are stopped. The only exception is a bug in Docker: each
+// earlier leadership of the same manager leaves a job orchestrator running, which creates every missing task once more
+// (R-O133). The duplicates can then exceed the job's limits (R-O134).
 
 import { groupTasks } from '../../manager/orchestrator/slot.ts';
 import type { Service, Task } from '../../model/objects.ts';
@@ -51,7 +52,7 @@ export const jobCompletions: Invariant = {
 };
 
 /**
- * Checks the tasks that one write creates for a job.
+ * Describes what is wrong with the tasks that one write creates for a job. Returns undefined if they are correct.
  * @param orchestrators how many job orchestrators the leader runs: each may create every missing task once
  */
 function findWrongCreation(
@@ -88,7 +89,10 @@ function findWrongCreation(
   return created.length > allowed ? `job ${name} gets ${created.length} tasks, not ${allowed}` : undefined;
 }
 
-/** @param hadDuplicates whether the iteration has had duplicate tasks, which can make SwarmKit's counts underflow */
+/**
+ * Describes what is wrong with a job's tasks once the leader is idle. Returns undefined if they are correct.
+ * @param hadDuplicates whether the iteration has had duplicate tasks, which can make SwarmKit's counts underflow
+ */
 function findViolation(
   { spec: { mode }, jobStatus }: Service,
   tasks: readonly Task[],
@@ -97,7 +101,7 @@ function findViolation(
   const isCurrent = ({ jobIteration }: Task): boolean => jobIteration === jobStatus?.iteration;
   const old = tasks.find((task) => !isCurrent(task) && isMeantToRun(task) && !isTerminal(task.status.state));
   if (old !== undefined) return `keeps task ${old.id} of an earlier iteration`;
-  // After an underflow nothing is restarted or created (R-O61). What is created is checked when it is written.
+  // After an underflow nothing is restarted or created (R-O61). `findWrongCreation` still checks each new task.
   if (hadDuplicates && mode.kind === 'replicated-job') return undefined;
   const current = tasks.filter(isCurrent);
   const failed = current.find(

@@ -1,6 +1,6 @@
-// A replacement task starts once the restart delay has passed and the old task has stopped. It waits at most
-// one minute for the old task (R-O112, R-O82). There is no delay during an update or after a drain (R-O45).
-// It is not itself replaced before it starts, even if it fails (R-O113).
+// A replacement task starts once the restart delay has passed and the old task has stopped. The replacement waits at
+// most one minute for the old task (R-O112, R-O82). There is no delay during an update or after a drain (R-O45). A
+// replacement is not itself replaced before it starts, even if it fails (R-O113).
 
 import { minute, second } from '../../model/duration.ts';
 import type { Task } from '../../model/objects.ts';
@@ -19,7 +19,8 @@ interface DelayedStart {
   /** The task that it replaces, as long as that task may be running. */
   old: Task | undefined;
   /**
-   * The updater uses the state that it read when it started, so it may wait for a task that has since ended.
+   * Whether an updater created the task. An updater uses the state that it read when it started, so it may wait for an
+   * old task that has since ended.
    */
   readonly isUpdate: boolean;
 }
@@ -30,9 +31,9 @@ export const restartDelay: Invariant = {
   watch: (assert) => ({
     leadership(leader) {
       const { state } = leader;
-      /** By the ID of the replacement. */
+      /** The pending starts, by the ID of the replacement. */
       const delayedStarts = new Map<string, DelayedStart>();
-      /** By the ID of the old task, while that may run. */
+      /** The same starts by the ID of the old task, as long as the old task may be running. */
       const awaited = new Map<string, DelayedStart>();
 
       function markEnded(oldId: string): void {

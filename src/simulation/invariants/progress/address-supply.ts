@@ -1,5 +1,5 @@
-// Counts the addresses that the records hold on each network, to tell whether an allocation can have failed.
-// One that has failed is retried only when its record changes or something is released (R-A3).
+// Counts the addresses that the records hold on each network, to tell whether an allocation can have failed. A failed
+// allocation is retried when its record changes or an address is released (R-A3).
 
 import { parseSubnet } from '../../model/networking/ip.ts';
 import type { Network, Node, Service, Task } from '../../model/objects.ts';
@@ -7,7 +7,7 @@ import { isTerminal } from '../../model/state.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 
-/** A subnet's first and last address, and its gateway. */
+/** The number of addresses that no record can get: a subnet's first and last address, and its gateway. */
 const reservedAddresses = 3;
 
 type Holder = Task | Node | Service;
@@ -30,7 +30,7 @@ export class AddressSupply {
     return (this.#free.get(networkId) ?? 0) > 0 && (this.#freeSince.get(networkId) ?? 0) <= version;
   }
 
-  /** @param version of the store that includes the event */
+  /** Updates the counts for one change. `version` is the store version that includes the change. */
   apply(event: StoreEvent, version: number): void {
     if (event.kind === 'network') {
       if (event.action === 'remove') this.#free.delete(event.id);
@@ -58,7 +58,7 @@ export class AddressSupply {
   }
 }
 
-/** 0 for a network without a subnet, and for one with an address range, which is not modelled. */
+/** The number of usable addresses. Returns 0 if the network has no subnet, or has an `--ip-range` (not modelled). */
 function capacityOf({ ipam, spec }: Network): number {
   const subnet = parseSubnet(ipam?.subnet ?? '');
   return subnet === undefined || spec.subnets[0]?.range ? 0 : 2 ** (32 - subnet.prefix) - reservedAddresses;

@@ -1,5 +1,5 @@
-// What the allocator owes: subnets, virtual IPs, ports, and the addresses of tasks and nodes, whenever they
-// were free at the last attempt (R-A1 to R-A52).
+// Finds the allocator's outstanding work, for the `leaderProgress` invariant: subnets, virtual IPs, ports, and the
+// addresses of tasks and nodes. An allocation is due only if the resource was free at the last attempt (R-A1 to R-A52).
 
 import { defaultAddressPool } from '../../model/defaults.ts';
 import { equalData } from '../../model/equal.ts';
@@ -18,8 +18,9 @@ export function allocatorRules({ state, manager, fullyObserved }: LeadershipView
   if (!fullyObserved) return {};
   const supply = new AddressSupply(state);
   /**
-   * The services whose records may not show what they hold (R-A31): they have asked for another service's port
-   * or a missing ingress network, or were updated after one of their networks had filled up.
+   * The services that are not checked, because an allocation may have failed and left their records out of date
+   * (R-A31). They have asked for another service's port or a missing ingress network, or were updated after one of
+   * their networks had filled up.
    */
   const unreliable = new Set<string>();
 
@@ -53,7 +54,7 @@ export function allocatorRules({ state, manager, fullyObserved }: LeadershipView
     if (service === undefined || service.specVersion !== specVersion || unreliable.has(serviceId))
       return undefined;
     const attemptedAt = Math.max(meta.version, supply.retriedAt);
-    // The task has failed if its service was not allocated yet.
+    // The last attempt to allocate the task may have failed because its service was not allocated yet.
     const mayHaveWaited = service.endpoint !== undefined && attemptedAt < service.meta.version;
     const isOwed =
       !mayHaveWaited && hasRoom(service, attemptedAt) && findWrongEndpoint(state, service) === undefined;

@@ -1,5 +1,5 @@
-// What the orchestrators, the restart supervisor, the constraint enforcer and the task reaper owe (R-O29 to
-// R-O68, R-O107 to R-O117).
+// Finds the outstanding work of the orchestrators, the restart supervisor, the constraint enforcer and the task reaper,
+// for the `leaderProgress` invariant (R-O29 to R-O68, R-O107 to R-O117).
 
 import { millisecond, minute, second } from '../../model/duration.ts';
 import type { Service, Task } from '../../model/objects.ts';
@@ -19,9 +19,14 @@ const defaultRestartDelay = 5 * second;
 const oldTaskTimeout = minute;
 
 export function orchestratorRules({ state, fullyObserved }: LeadershipView): Rules {
-  /** A replacement waits for the delay of the task that it replaces, whose record may be gone. */
+  /**
+   * An upper bound on how long a replacement waits to start. The exact restart delay is that of the replaced task,
+   * whose record may be gone, so this includes the longest delay of any task so far.
+   */
   let longestWait = oldTaskTimeout;
-  /** The replacements that this leader found. They wait only for their own delay (R-O107). */
+  /**
+   * The replacements that were already waiting when this leadership began. They wait only for their own delay (R-O107).
+   */
   const inherited = new Set<string>();
   for (const task of state.list('task')) {
     longestWait = Math.max(longestWait, delayOf(task.spec));
@@ -32,8 +37,9 @@ export function orchestratorRules({ state, fullyObserved }: LeadershipView): Rul
   const reaped = new Map<string, Map<string, Task>>();
 
   /**
-   * By global service and node, the up-to-date task that an updater has stopped as a duplicate. The task that
-   * it kept may have been stopped already, and then the node has none until either record changes (R-O135).
+   * By global service and node, the up-to-date task that an updater has stopped as a duplicate. The task that the
+   * updater kept may have been stopped already. The node then has no task until the node or the service changes
+   * (R-O135).
    */
   const duplicates = new Map<string, Map<string, Task>>();
 
@@ -50,7 +56,7 @@ export function orchestratorRules({ state, fullyObserved }: LeadershipView): Rul
     }
   }
 
-  /** The tasks that excuse an empty slot or node although the store does not show it. */
+  /** The reaped and duplicate tasks of a service. They explain an empty slot or node that the store cannot explain. */
   function formerTasks({ id }: Service): Task[] {
     return [...(reaped.get(id)?.values() ?? []), ...(duplicates.get(id)?.values() ?? [])];
   }
@@ -103,7 +109,7 @@ function findShutdown(state: Reader, task: Task): Work | undefined {
   if (service === undefined) return undefined;
   const { id, nodeId, meta } = task;
   const node = state.get('node', nodeId);
-  // Nodes are inspected when they change, so a task that arrives later is overlooked (R-O117).
+  // The constraint enforcer inspects a node only when the node changes, so it overlooks a later task (R-O117).
   const wasInspected = node === undefined || meta.version < node.meta.version;
   if (
     node?.spec.availability === 'active' &&
@@ -133,7 +139,7 @@ function findWrongCount(state: Reader, service: Service, former: readonly Task[]
   if (mode.kind === 'replicated-job') return undefined;
   const tasks = [...state.tasksOfService(service.id), ...former];
   if (mode.kind !== 'replicated') return findWrongNode(state, service, tasks);
-  // A former task only excuses an empty slot. It is no surplus after a scale-down.
+  // Former tasks can explain an empty slot, but must not count as surplus tasks after a scale-down.
   const live = new Set(
     state
       .tasksOfService(service.id)
@@ -145,7 +151,10 @@ function findWrongCount(state: Reader, service: Service, former: readonly Task[]
   return immediately(`service ${name} has tasks in ${live.size} slots, not ${mode.replicas}`);
 }
 
-/** A global service or job has a task on every node that can run one, and a service on no other. */
+/**
+ * Finds a node that should have a task of a global service or job and has none, or that runs a task of a global service
+ * although it fails the constraints.
+ */
 function findWrongNode(state: Reader, service: Service, tasks: readonly Task[]): Work | undefined {
   const { spec, jobStatus, meta } = service;
   const served = new Set<string>();

@@ -1,5 +1,5 @@
-// What the scheduler owes: a pending task gets a node as soon as one can run it, or else a reason (R-S5 to
-// R-S9, R-S23).
+// Finds the scheduler's outstanding work, for the `leaderProgress` invariant: a pending task must get a node as soon as
+// one can run it, and otherwise an error message (R-S5 to R-S9, R-S23).
 
 import { second } from '../../model/duration.ts';
 import type { Node, Task } from '../../model/objects.ts';
@@ -20,7 +20,7 @@ export function schedulerRules({ state, manager, fullyObserved }: LeadershipView
   const candidates = { version: 0, bySpec: new Map<string, Node | undefined>() };
   /** By service, its highest spec version under this leader. A rollback restores a lower one. */
   const highestVersions = new Map<string, number>();
-  /** In a loaded world, this leader may have seen a removal before watching began. */
+  /** Whether this leader may have seen a volume removed. Assumed if its leadership began before the checks did. */
   let wasVolumeRemoved = !fullyObserved;
 
   function canRun(task: Task, node: Node): boolean {
@@ -62,12 +62,15 @@ export function schedulerRules({ state, manager, fullyObserved }: LeadershipView
       : within(passDelay, `task ${id} is pending, although node ${node.id} can run it`);
   }
 
-  /** The scheduler still chooses such a volume, and then discards its decision without a reason (R-S41). */
+  /**
+   * Whether a volume is paused, drained or removed. The scheduler still chooses such a volume, and then discards its
+   * decision without giving the task an error message (R-S41).
+   */
   function hasUnusableVolume(): boolean {
     return wasVolumeRemoved || state.list('volume').some(({ spec }) => spec.availability !== 'active');
   }
 
-  /** A task of an older spec leaves the queue when it finds no node (R-S38). */
+  /** Whether the service has had a newer spec. Such a task leaves the scheduler's queue if no node fits (R-S38). */
   function isSuperseded({ serviceId, specVersion = 0 }: Task): boolean {
     return (
       (highestVersions.get(serviceId) ?? state.get('service', serviceId)?.specVersion ?? 0) > specVersion

@@ -1,5 +1,5 @@
-// What the updater owes: it starts when a task is outdated, and continues or completes when its tasks are up
-// (R-O73 to R-O106).
+// Finds the updater's outstanding work, for the `leaderProgress` invariant: an update must start when a task is
+// outdated, and must continue or complete when its tasks are up (R-O73 to R-O106).
 
 import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
@@ -18,7 +18,10 @@ export function updaterRules(leader: LeadershipView): Rules {
   if (!fullyObserved) return {};
   /** The services that have lost a task before it ran. Their updater may wait for it forever (R-O80). */
   const abandoned = new Set<string>();
-  /** The global services whose rollback found no task to update. Nodes get theirs later without an updater (R-O56). */
+  /**
+   * The global services whose rollback found no task to update. Their nodes get tasks later without an updater, so the
+   * status stays `rollback_started` (R-O56).
+   */
   const neverStarted = new Set<string>();
   /** When each service last changed, in virtual time. */
   const changedAt = new Map<string, number>();
@@ -27,7 +30,7 @@ export function updaterRules(leader: LeadershipView): Rules {
     const { id, spec, previousSpec, updateStatus, jobStatus } = service;
     if (jobStatus !== undefined || (previousSpec === undefined && updateStatus === undefined))
       return undefined;
-    // The updater of an identical spec continues, but no longer writes a status (R-O93, R-O105).
+    // If the same spec is submitted again, the updater continues, but no longer writes a status (R-O93, R-O105).
     if (equalData(spec, previousSpec)) return undefined;
     const updateState = updateStatus?.state;
     if (updateState === 'paused' || updateState === 'rollback_paused') return undefined;
@@ -41,7 +44,7 @@ export function updaterRules(leader: LeadershipView): Rules {
       if (updateState === undefined)
         return immediately(`no update of service ${spec.name} replaces task ${outdated.id}`);
     }
-    // An updater that has no spec to roll back to stops without a trace (O-E113).
+    // An updater that has no spec to roll back to stops without writing a status (O-E113).
     const mayHaveStopped =
       previousSpec === undefined &&
       updateState !== 'rollback_started' &&
@@ -81,12 +84,12 @@ function hasTaskToUpdate(state: Reader, { id, spec }: Service): boolean {
   });
 }
 
-/** The tasks of a global service are left out, because those on paused nodes are not updated. */
+/** Whether an update must replace the task. False for global services, whose tasks on paused nodes are not updated. */
 function isOutdated(service: Service, task: Task): boolean {
   return service.spec.mode.kind === 'replicated' && isMeantToRun(task) && hasOldSpec(service, task);
 }
 
-/** Considers only the differences that always require a new task (R-O12). */
+/** Whether the task's spec differs from the service's in a way that always requires a new task (R-O12). */
 export function hasOldSpec({ spec, specVersion }: Service, task: Task): boolean {
   if (task.specVersion === specVersion) return false;
   const { placement, container } = task.spec;
@@ -97,7 +100,10 @@ export function hasOldSpec({ spec, specVersion }: Service, task: Task): boolean 
   );
 }
 
-/** An update whose tasks are all up waits only for its delays and its monitor period. */
+/**
+ * The deadline for an update's next step, which waits only for the update delays and the monitor period. Returns
+ * undefined while a task is not up yet.
+ */
 function findNextStep({ spec, meta }: Service, tasks: readonly Task[]): Work | undefined {
   let lastChange = meta.version;
   let running = 0;

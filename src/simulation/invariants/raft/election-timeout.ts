@@ -8,9 +8,15 @@ import { type Invariant, leaderMessageKinds } from '../harness/invariant.ts';
 import { RaftIdMap } from '../harness/raft-id-map.ts';
 
 interface ElectionTimer {
-  /** Ticks since it definitely heard from a leader or changed its role. */
+  /**
+   * Ticks since the last event that definitely reset the manager's timer: a leader's message, or a new term or role.
+   * Used to check that the manager does not campaign too early.
+   */
   sinceReset: number;
-  /** Ticks on which it could campaign since it may last have heard from a leader, changed role or voted. */
+  /**
+   * Consecutive ticks on which the manager was allowed to campaign, since the last event that may have reset its timer:
+   * a leader's message, a new term or role, or a vote. Used to check that the manager does not campaign too late.
+   */
   eligible: number;
 }
 

@@ -1,9 +1,9 @@
-// A leader probes a member whose match index it does not know (I-13; R-R75 to R-R78): it sends one append
-// with entries, and no other until the member responds. While it sends the member a snapshot, it sends no
-// appends at all.
-// A message is sent only after its round is saved, and by then the member's progress state may have changed
-// again. So only messages sent in the third round of a state or later were definitely created in that state,
-// and the response that allows one may have arrived as early as the round before.
+// A leader probes a member whose match index it does not know (I-13; R-R75 to R-R78): it sends one append with entries,
+// and no other until the member responds. While it sends the member a snapshot, it sends no appends at all.
+//
+// The state in which a message was created is not always known: the message is sent only after its round is saved, and
+// by then the member's progress state may have changed again. So the check skips the first two rounds of each state.
+// For the same reason, a response still allows an append that is sent one round later.
 
 import type { Progress } from '../../raft/index.ts';
 import type { Invariant } from '../harness/invariant.ts';
@@ -22,7 +22,7 @@ interface Member {
 interface Leader {
   readonly term: number;
   readonly members: RaftIdMap<Member>;
-  /** The number of events in which the leader sent appends. `event` is the last of them. */
+  /** The number of rounds so far, counted as events in which the leader sent appends. `event` is the last of them. */
   rounds: number;
   event: number;
 }

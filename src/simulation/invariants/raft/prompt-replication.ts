@@ -1,5 +1,6 @@
-// Replication is prompt, and reachability is right (R-R38, R-R74 to R-R82). Heartbeats and retransmissions repair
-// almost any lost or missing message within seconds, so a bug that only delays an entry violates no safety property.
+// Without faults, followers apply entries promptly, and the leader knows which members are reachable (R-R38, R-R74 to
+// R-R82). Heartbeats and retransmissions repair almost any lost or missing message within seconds, so a bug that only
+// delays an entry violates no safety property.
 
 import { maxReconnectDelay } from '../../manager/connection.ts';
 import type { ManagerState } from '../../manager/state.ts';
@@ -8,7 +9,7 @@ import { findProgress, lastIndex } from '../../raft/index.ts';
 import { Disturbances } from '../harness/disturbances.ts';
 import type { Invariant } from '../harness/invariant.ts';
 
-/** From the append of an entry until a follower applies it: a few messages and syncs, far less than a heartbeat. */
+/** The time in which a follower must apply a new entry: a few messages and syncs, far less than a heartbeat. */
 const maxDelay = 200 * millisecond;
 
 /** A member's manager, or whether its machine is off or runs something else. */
@@ -19,7 +20,7 @@ export const promptReplication: Invariant = {
   name: 'without faults, a follower applies an entry within 200 ms of its append, and a leader knows which members are reachable',
   watch(assert, { world, running }) {
     const disturbances = new Disturbances(world);
-    /** The current leaderships' last indexes at recent times, the oldest first. */
+    /** For each current leader, the last index of its log after each recent append, oldest first. */
     const appends = new WeakMap<ManagerState, { readonly at: number; readonly index: number }[]>();
     return {
       only: { leader: ['last'], manager: [] },
@@ -36,7 +37,7 @@ export const promptReplication: Invariant = {
         const ticksToNotice = 4 + heartbeat;
         const recent = [{ at: world.now, index: lastIndex(leader.raft.log) }];
         appends.set(leader, recent);
-        /** By Raft ID, what runs as the member, and for how many ticks it has. */
+        /** By Raft ID, what runs on the member's machine, and for how many ticks that has been unchanged. */
         const seen = new Map<number, { readonly state: Presence; ticks: number }>();
         let due = 0;
         return {
@@ -61,7 +62,7 @@ export const promptReplication: Invariant = {
               }
               const since = world.now - maxReconnectDelay - (2 + 3 * heartbeat) * second;
               if (run.ticks < ticksToConnect || !disturbances.isCalmSince(since, [host, member])) continue;
-              // It restarted before it received its first entries, and cannot answer the leader (R-R45).
+              // The follower restarted before it received its first entries, and cannot answer the leader (R-R45).
               if (state.members.size === 0) continue;
               const lag = peer.active ? findLag(leader, state, due) : 'counts as unreachable';
               assert(lag === undefined, () => `under the leader ${host}, ${member} ${lag}`);
@@ -73,7 +74,10 @@ export const promptReplication: Invariant = {
   },
 };
 
-/** @param due the index up to which the follower must have applied the log */
+/**
+ * Describes how a follower lags behind its leader. Returns undefined if it does not.
+ * @param due the index up to which the follower must have applied the log
+ */
 function findLag(leader: ManagerState, follower: ManagerState, due: number): string | undefined {
   const { raft, store, waiting, leaderless, peers } = follower;
   // A newer term has begun, and the leader is about to learn of it.

@@ -30,7 +30,10 @@ export const nodeRanking: Invariant = {
       const { state } = leader;
       /** By service and spec version. */
       const failures = new Map<string, Failures>();
-      /** The scheduler misjudges the age of a failure from before a clock fault. */
+      /**
+       * By service and spec version, the time of the first failure. The ranking is not checked if a clock fault has
+       * happened since, because the scheduler then misjudges the age of failures.
+       */
       const firstFailures = new Map<string, number>();
 
       function failuresOf(task: Task): Failures {
@@ -105,7 +108,7 @@ interface Load {
   readonly byService: ReadonlyMap<string, number>;
 }
 
-/** The store returns the same array until a task of the node changes, so only changed nodes are recounted. */
+/** Caches the load of each node. The store returns the same array until one of the node's tasks changes. */
 const loads = new WeakMap<readonly Task[], Load>();
 
 function loadOf(tasksOfNode: readonly Task[]): Load {
@@ -134,8 +137,8 @@ function betterNode(state: Reader, task: Task, chosen: Node, failures: Failures)
 }
 
 /**
- * A node that could run another task of the group, and has two fewer than another node. Checked only for a
- * service's first tasks: SwarmKit does not level out an earlier imbalance exactly.
+ * Finds a node that could run another task of the group, but got at least two tasks fewer than another node. Checked
+ * only for a service's first tasks: SwarmKit does not level out an earlier imbalance exactly.
  */
 function starvedNode(state: Reader, { task, placed }: FirstGroup): Node | undefined {
   if (placed.length < 2 || state.tasksOfService(task.serviceId).some(occupiesNode)) return undefined;

@@ -32,15 +32,16 @@ export const pendingReasons: Invariant = {
         );
         // With more than one task placed, the last node that passed depends on the order of placement.
         if (placed.length > 1) return;
-        // The nodes that were tested before the chosen one are not counted, and they can be any (R-S45).
+        // Nodes that were tested before the chosen node are not counted. The order is random, so only a range of counts
+        // can be checked (R-S45).
         const certain = found.filter(({ id }) => placed.every(({ nodeId }) => nodeId === id));
         for (const blocker of placementBlockers) {
           const least = certain.filter((node) => node.blocker === blocker).length;
           const count = found.filter((node) => node.blocker === blocker).length;
           const part = reported.split('; ').find((each) => each.includes(blocker));
-          // One reason is given without a number.
-          const told = part === undefined ? 0 : Number(/\d+/.exec(part) ?? Math.max(1, least));
-          const isCorrect = least <= told && told <= count;
+          // The message for the replica limit has no number.
+          const reportedCount = part === undefined ? 0 : Number(/\d+/.exec(part) ?? Math.max(1, least));
+          const isCorrect = least <= reportedCount && reportedCount <= count;
           assert(
             isCorrect,
             () =>

@@ -117,7 +117,7 @@ function postconditions(
   }
 }
 
-/** R-O58, R-O101, R-O104, R-O105. */
+/** The postconditions of a service update or a manual rollback (R-O58, R-O101, R-O104, R-O105). */
 function serviceUpdate(call: CallOf<'service.update'>, before: Service, after: Service): Postcondition[] {
   const isRollback = call.rollback !== undefined;
   const iteration = before.jobStatus && before.jobStatus.iteration + 1;
@@ -137,7 +137,7 @@ function serviceUpdate(call: CallOf<'service.update'>, before: Service, after: S
   ];
 }
 
-/** R-R140. */
+/** Removing a node orphans its unfinished tasks, and changes no other task (R-R140). */
 function orphans(nodeId: string, tables: Tables, actions: readonly StoreEvent[]): Postcondition[] {
   const isActive = ({ status }: Records['task']): boolean => status.state < TaskState.Complete;
   return [
@@ -154,7 +154,7 @@ function orphans(nodeId: string, tables: Tables, actions: readonly StoreEvent[])
   ];
 }
 
-/** R-R117, R-R153, R-R247. */
+/** A cluster update rotates join tokens, the unlock key and the root CA only on request (R-R117, R-R153, R-R247). */
 function clusterUpdate(
   { spec, rotate }: CallOf<'cluster.update'>,
   before: Cluster,
@@ -184,7 +184,7 @@ function clusterUpdate(
   ];
 }
 
-/** R-R116, R-R118. */
+/** The postconditions of issuing or renewing a node's certificate (R-R116, R-R118). */
 function certificate(
   call: CallOf<'swarm.join' | 'swarm.renew'>,
   result: ControlResult,

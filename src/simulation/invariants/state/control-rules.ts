@@ -117,7 +117,7 @@ function isCurrent(record: Records[Kind] | undefined, version: number): Rule {
   return ['Unknown', `version ${version} is out of date`, record?.meta.version !== version];
 }
 
-/** Specs are validated outside the manager, by code that has its own tests. */
+/** The rule that a spec is valid. It reuses the real validation, which is outside the manager and has its own tests. */
 function isValid(validate: () => void): Rule {
   const passes = attempt(CallFailure, () => {
     validate();
@@ -171,7 +171,7 @@ function serviceRules(
   ];
 }
 
-/** R-A33. */
+/** Whether two ports conflict: they have the same fixed number and protocol, and are not both in host mode (R-A33). */
 function clash(one: PortConfig, other: PortConfig): boolean {
   const isSame = one.publishedPort === other.publishedPort && one.protocol === other.protocol;
   return isSame && one.publishedPort !== 0 && [one, other].some(({ publishMode }) => publishMode !== 'host');
@@ -192,7 +192,7 @@ function serviceUpdateRules(tables: Tables, call: CallOf<'service.update'>): Rul
   ];
 }
 
-/** R-R130, R-R140. */
+/** The reasons to reject the update, demotion or removal of a node (R-R130, R-R140). */
 function nodeRules({ store, members }: ManagerState, call: CallOf<'node.update' | 'node.remove'>): Rule[] {
   const node = store.tables.node.get(call.nodeId);
   const isManager = node?.spec.role === 'manager';

@@ -8,8 +8,8 @@ import type { Reader } from '../../store/reader.ts';
 import { meetsConstraints } from '../orchestrator/placement.ts';
 
 /**
- * Rejects a change that adds tasks beyond the limit. Any other is accepted, also in a swarm that new nodes have
- * taken beyond it.
+ * Rejects a change that adds tasks beyond the limit. A change that adds no tasks is always accepted, even if the global
+ * tasks of new nodes have taken the swarm beyond the limit.
  * @param reader the state with the change
  * @param before undefined for a new service
  */

@@ -5,11 +5,14 @@ import type { ManagerPeer } from '../../model/messages.ts';
 import type { ReactorContext } from '../reactor.ts';
 
 export type DispatcherTimer =
-  /** A node has sent no heartbeat within its grace period. No heartbeat restarts a leaked one (R-R246). */
+  /**
+   * A node has sent no heartbeat within its grace period. `isLeaked` marks a timer from an earlier leadership, which
+   * heartbeats do not restart (leak.ts, R-R246).
+   */
   | { readonly kind: 'expire'; readonly nodeId: string; readonly isLeaked?: true }
   /** A node has been down for 24 h. */
   | { readonly kind: 'orphan'; readonly nodeId: string }
-  /** A tick of the batch. */
+  /** The queued node and task updates are due to be written (batch.ts). */
   | { readonly kind: 'batch' }
   /** A log subscription has timed out. */
   | { readonly kind: 'logs'; readonly subscription: number }

@@ -13,13 +13,13 @@ import { graceUnknown, randomHeartbeatPeriod } from './nodes.ts';
 import { listDown } from './sessions.ts';
 import type { DispatcherState } from './state.ts';
 
-/** The longest leadership that can leak its dispatcher. No recorded one of 0.1 s or more did. */
+/** The longest leadership that can leak its dispatcher. In recordings, none of 0.1 s or more leaked it. */
 export const maxLeakingLeadership = 50 * millisecond;
 
 /**
- * Continues a dispatcher that this manager has leaked, if it has. That one is running already, so it neither marks the
- * nodes as unknown nor waits for them.
- * @returns whether it had leaked
+ * Decides the race, and if the dispatcher has leaked, restores its remaining timers. A leaked dispatcher is running
+ * already, so it neither marks the nodes as unknown nor starts new grace periods for them.
+ * @returns whether the dispatcher has leaked
  */
 export function resumeLeaked(context: DispatcherContext, state: DispatcherState): boolean {
   const { brieflyLedAt, store, nodeId } = context;
@@ -31,7 +31,7 @@ export function resumeLeaked(context: DispatcherContext, state: DispatcherState)
   for (const { id, status } of store.list('node')) {
     if (status.state === 'down') listDown(context, state, id);
     else {
-      // A timer that has fired on the follower could not write.
+      // A timer that expired while the manager was a follower could not write, so it is skipped.
       const left = graceUnknown * randomHeartbeatPeriod(context, state.period, id) - age;
       if (left > 0) state.leaked.set(id, context.later(left, { kind: 'expire', nodeId: id, isLeaked: true }));
     }

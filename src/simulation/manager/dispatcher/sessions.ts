@@ -223,7 +223,10 @@ export function expire(context: DispatcherContext, state: DispatcherState, nodeI
   if (!known.removed) markDown(context, state, nodeId, message);
 }
 
-/** Marks a node down although it may have a session. That session fails after the write (R-R246). */
+/**
+ * Handles a grace timer from an earlier leadership (leak.ts): marks the node down even if it has a session. That
+ * session fails after the write (R-R246).
+ */
 export function expireLeaked(context: DispatcherContext, state: DispatcherState, nodeId: string): void {
   state.leaked?.delete(nodeId);
   if (context.store.get('node', nodeId) === undefined || isRegistering(context, state, nodeId)) return;
@@ -237,7 +240,7 @@ export function expireLeaked(context: DispatcherContext, state: DispatcherState,
   markDown(context, state, nodeId, unknownExpired);
 }
 
-/** Such a node is alive: its grace period does not end while it waits to be written as ready. */
+/** Whether the node has registered and waits to be written as ready. Such a node is alive, and is not marked down. */
 function isRegistering(context: DispatcherContext, { batch }: DispatcherState, nodeId: string): boolean {
   const waiting = [...batch.queued.registrations, ...(batch.writing?.registrations ?? [])];
   const isWaiting = waiting.some((each) => each.nodeId === nodeId && each.resumes === '');
@@ -274,7 +277,7 @@ function unlistDown(context: DispatcherContext, state: DispatcherState, nodeId: 
   state.down.delete(nodeId);
 }
 
-/** Changes the state of the node's tasks only; message and times stay as they were (R-R172, R-O36). */
+/** Marks the node's unfinished tasks as orphaned. Their messages and times stay as they were (R-R172, R-O36). */
 export function orphanTasks(tx: Transaction, nodeId: string): 'done' | 'again' {
   for (const { id, status } of tx.tasksOfNode(nodeId)) {
     if (status.state < TaskState.Assigned || status.state > TaskState.Running) continue;

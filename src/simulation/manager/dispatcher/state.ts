@@ -17,12 +17,12 @@ export interface DispatcherState {
   /** Whether calls are served, which starts once all nodes are written as unknown (R-R156). */
   running: boolean;
   /**
-   * Set if it has run since an earlier leadership: by node, the timers that are left of that one. It has no other wait
-   * for a node that has not registered (R-R246).
+   * Set if this dispatcher has leaked from an earlier leadership (leak.ts): by node, the grace timers that are left
+   * from that leadership. No other timer runs for a node that has not registered (R-R246).
    */
   leaked?: Map<string, number>;
   readonly batch: Batch;
-  /** The list that the agents were last sent. */
+  /** The list of managers that the agents were last sent. */
   managers: readonly ManagerPeer[];
   /** Open log subscriptions, by number. */
   readonly subscriptions: Map<number, Subscription>;

@@ -32,7 +32,10 @@ export function isDirty(reader: Reader, service: Service, task: Task): boolean {
   );
 }
 
-/** A task of a loaded session may lack the mark, so a drop must also show in the previous spec. */
+/**
+ * Whether the service has gained or lost its endpoint spec since the task was created. A task from a saved session may
+ * lack `lacksEndpointSpec`, so a loss counts only if the previous spec had an endpoint spec.
+ */
 function isEndpointSpecAddedOrDropped({ spec, previousSpec }: Service, { lacksEndpointSpec }: Task): boolean {
   if (lacksEndpointSpec) return spec.endpoint !== undefined;
   return spec.endpoint === undefined && previousSpec?.endpoint !== undefined;

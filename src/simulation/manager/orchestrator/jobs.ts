@@ -35,7 +35,7 @@ import { restart } from './restart.ts';
 import type { Place } from './task.ts';
 
 export interface JobsState extends Planner, Queues {
-  /** The queued jobs that an event has touched. Leaked orchestrators reconcile only these. */
+  /** The jobs that were queued by an event. The orchestrators of earlier leaderships reconcile only these jobs. */
   readonly touched: Set<string>;
 }
 
@@ -124,7 +124,8 @@ function reconcile(context: StartContext, state: JobsState, tx: Transaction, ser
   if (mode.kind === 'replicated-job') reconcileReplicated(state, tx, service, mode);
   else if (mode.kind === 'global-job') reconcileGlobal(state, tx, service);
   if (!state.touched.delete(service.id)) return;
-  // All orchestrators read the store before the first has committed. Only a creation does not check it again.
+  // The orchestrators of earlier leaderships read the store before the first one has committed, so they plan the same
+  // operations. Only creations are repeated, because the other operations check the store again.
   const creations = state.operations.slice(planned).filter(({ kind }) => kind === 'create');
   for (let leaked = 0; leaked < context.endedLeaderships; leaked++) {
     for (const creation of creations) state.operations.push(creation);

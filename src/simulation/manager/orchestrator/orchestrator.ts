@@ -49,15 +49,15 @@ export interface Planner {
 }
 
 /**
- * Why an orchestrator has stopped a task that had not ended. `new leader`: it has taken over an update, and kept only
- * the new task of a slot, although that did not run yet (R-O79).
+ * Why an orchestrator has stopped a task that had not ended. `new leader`: a new leader has taken over an update, and
+ * kept only the new task of a slot, although that task was not running yet (R-O79).
  */
 export type StopReason = 'node down' | 'drain' | 'update' | 'new leader';
 
 /** A planner with updaters. */
 export interface Orchestrator extends Planner {
   readonly updates: Updates;
-  /** By task ID. Only observers read it (cluster/waits.ts). */
+  /** Why each task was stopped, by task ID. Only observers read it (cluster/waits.ts). */
   stops?: Map<string, StopReason>;
 }
 
@@ -75,8 +75,8 @@ export function createOrchestrator(instances: RestartHistory['instances']): Orch
 }
 
 /**
- * Initializes an orchestrator from the tasks that a new leader finds (R-O107): tasks without a service are
- * deleted, parked ones get a new delayed start (without the wait for an old task), and the restart history is
+ * Initializes an orchestrator from the tasks that a new leader finds (R-O107): tasks without a service are deleted,
+ * tasks that wait to start get a new delayed start (which does not wait for an old task), and the restart history is
  * rebuilt.
  * @param owns whether a service belongs to this orchestrator
  * @param onTask called for each of its tasks in ascending ID order
@@ -123,7 +123,10 @@ export function watch(
   }
 }
 
-/** While the old task of a slot still runs, the side only decides which image its unused replacement has. */
+/**
+ * The race between a rollback and a restart, for a slot whose old task still runs. Neither order does harm there: the
+ * order only decides which image the unused replacement gets.
+ */
 const besideOldTask = {
   ...races['short-rollback'],
   stream: 'rollback-beside-old',
@@ -131,9 +134,10 @@ const besideOldTask = {
 } as const;
 
 /**
- * Restarts a task, unless a queued rollback of its update overtakes the restart (R-O129). The restart then
- * follows the rollback. Its replacement has the restored spec, so the rollback leaves it to wait for the restart
- * delay. If the restart comes first, the rollback replaces that waiting task at once.
+ * Restarts a task, unless a queued rollback of its update wins the race and is written first (R-O129). In that case the
+ * restart is queued again after the rollback. The replacement then has the restored spec, so the rollback leaves it
+ * alone, and it waits for the whole restart delay. If the restart comes first, the rollback replaces the waiting task
+ * at once.
  */
 export function restartUnlessOvertaken(
   context: OrchestratorContext,
@@ -155,7 +159,7 @@ export function restartUnlessOvertaken(
     task.spec.restart?.delay !== 0 &&
     !supervisor.starts.parked.has(task.id) &&
     mayRestart(supervisor.history, task);
-  // Tasks that fail together are restarted in one transaction, so they take the same side.
+  // Tasks that fail together are restarted in one transaction, so the race is decided once for all of them.
   if (isOrderVisible && runnable(tx.tasksOfService(service.id)).some(sharesSlot)) {
     update.overtakesSpareRestarts ??= context.race(besideOldTask, service.spec.name);
     if (update.overtakesSpareRestarts) return;
@@ -221,12 +225,12 @@ export function orchestratorHandlers<S extends Orchestrator>({
     written(context, state, job) {
       const { supervisor, updates } = state;
       if (job.kind === 'start') {
-        // The start of a parked task is also the event at which its earlier end is noticed (R-O113). It
-        // changes nothing for a task that the updater parked although it could already run.
+        // If a task ended during its delayed start, that is noticed only now (R-O113). This changes nothing for a task
+        // whose start the updater delayed although it could already run.
         const task = context.store.get('task', job.taskId);
         if (task !== undefined) queueRestart(context.store, state, task);
         if (hasWork(state)) requestTick(context, state);
-        // A task that was parked again in the meantime has not started.
+        // A task whose start was delayed again in the meantime has not started.
         const started = !supervisor.starts.parked.has(job.taskId);
         if (started) resumeLane(context, updates, job.serviceId, job.taskId);
       } else if (job.kind === 'roll back') {

@@ -1,5 +1,5 @@
-// What an updater has decided about the new tasks that ended. Only observers read it (cluster/waits.ts), so that they
-// never repeat the decision. Plain data.
+// An updater's verdicts: whether each new task that ended counted as a failure, and whether the failures exceeded the
+// limit. Only observers read them (cluster/waits.ts), so that they need not repeat the updater's logic. Plain data.
 
 import type { UpdateConfig } from '../../model/spec.ts';
 
@@ -9,7 +9,7 @@ export interface FailureLimit {
   readonly value: string;
 }
 
-/** A failure that the updater has counted. If it has `exceeded` the limit, the failure action has fired. */
+/** A failure that the updater has counted. `exceeded` means that it triggered the failure action. */
 export interface CountedFailure {
   readonly kind: 'tolerated' | 'exceeded';
   readonly taskId: string;
@@ -40,7 +40,7 @@ interface JudgedUpdate {
 }
 
 /**
- * The last counted failure, or else the last verdict.
+ * The verdict on a whole update: its last counted failure, or else the verdict on the task that ended last.
  * @param otherwise the verdict if no task has ended
  */
 export function verdictOf(

@@ -75,7 +75,7 @@ export interface Update {
   monitoringPeriod: number;
   /** Whether the updater sees its next failure only after it has assigned one more slot. */
   isFailureLate?: boolean;
-  /** Whether its queued rollback is written before the restarts of its failed tasks. */
+  /** Whether the updater's queued rollback is written before the restarts of its failed tasks. */
   overtakesRestarts?: boolean;
   /** The same for failed tasks whose slots still have their old tasks. */
   overtakesSpareRestarts?: boolean;
@@ -84,7 +84,7 @@ export interface Update {
   /** Whether the failure action ends this update, so that no more slots are assigned. */
   stopped: boolean;
   monitorTimer?: number;
-  /** For each created task that has ended, in order. */
+  /** For each created task that has ended, in order, whether it counted as a failure. */
   verdicts?: TaskVerdict[];
 }
 
@@ -96,7 +96,7 @@ export interface Updates {
   readonly pending: Set<string>;
   /** Services whose updater has written its last status, and that have not been reconciled since. */
   exiting?: Set<string>;
-  /** By service, for its last update that has ended. A rollback without a failure leaves it. */
+  /** By service, the verdict on its last finished update. A rollback in which no task ends keeps that verdict. */
   verdicts?: Map<string, UpdateVerdict>;
   nextId: number;
 }
@@ -149,7 +149,7 @@ export function startUpdate(
     (slot) => slot.length > 1 || slot.some((task) => isDirty(reader, service, task)),
   );
   if (dirty.length === 0 && state !== 'updating' && state !== 'rollback_started') return;
-  // If the previous updater has not exited yet, it seems to be working on these slots (R-O96).
+  // If the previous updater has not exited yet, it appears to handle these slots, so no new update starts (R-O96).
   const isCompleted = state === 'completed' || state === 'rollback_completed';
   if (isExiting && isCompleted && context.race(races['leftover-tasks'], service.spec.name)) return;
 
@@ -378,8 +378,9 @@ function assignSlots(context: UpdateContext, update: Update): void {
 }
 
 /**
- * Whether the first failure is a task that was rejected while its old task stops. A simulated registry refuses
- * an image at once. A real one can take as long as that stop, unless the old task has to drain its networks.
+ * Whether a worker may become free before the updater sees the first failure. That is possible if the new task was
+ * rejected while its old task is still stopping: a simulated registry refuses an image at once, but a real one can take
+ * as long as the stop. An old task with networks stops too slowly for that, because it has to drain them.
  */
 function isWorkerNearlyFree({ config, endedTasks, awaitingStart, slots }: Update): boolean {
   const old = slots[awaitingStart.get(endedTasks[0] ?? '') ?? -1];

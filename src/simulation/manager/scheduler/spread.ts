@@ -24,7 +24,7 @@ export interface GroupPlacement {
   readonly tally: Tally;
   /** Whether a node has passed a test since the first task was placed. */
   passed: boolean;
-  /** Whether a round over some branches changed nothing, which the scheduler of 28.2.2 repeats forever. */
+  /** Whether a round over some branches changed nothing. Docker Engine 28.2.2 repeats such a round forever. */
   wouldHang: boolean;
 }
 
@@ -185,8 +185,8 @@ function candidate(placement: GroupPlacement, leaf: Branch, at: number): RankedN
 }
 
 /**
- * Whether the leaf has more than `at` candidates; fetches missing ones. At most as many count as the group
- * has tasks.
+ * Whether the leaf has more than `at` candidates. Takes further nodes from the leaf's heaps as needed, up to one
+ * candidate for each task of the group.
  */
 function hasCandidate({ tree, demand, tasks }: GroupPlacement, leaf: Branch, at: number): boolean {
   const { candidates } = leaf;
@@ -210,7 +210,10 @@ function isFull(deal: GroupPlacement, contender: RankedNode | undefined, full: S
   return true;
 }
 
-/** Tests a candidate again, for the explanation too: a node that passes resets all counters (R-S24). */
+/**
+ * Whether a candidate can take another task. Also updates the rejection counters for the error message: a node that
+ * passes resets all counters (R-S24).
+ */
 function passes(placement: GroupPlacement, info: NodeInfo): boolean {
   const rejection = laterRejection(placement.demand, info);
   if (rejection === undefined) {

@@ -30,10 +30,7 @@ export interface Branch {
   readonly idle: Heap;
   /** At a leaf: the other nodes. All of them rank below every idle one. */
   readonly busy: Heap;
-  /**
-   * At a leaf: the nodes that fit, best first, as far as the group has needed them; at most as many as it has
-   * tasks.
-   */
+  /** At a leaf: the nodes that fit, best first. Added on demand, up to one for each task of the group. */
   candidates: RankedNode[];
   /** Whether no more candidates will come. */
   complete: boolean;
@@ -82,14 +79,15 @@ export function surveyNodes(
   services: Iterable<string>,
   mapOrder: MapOrder,
 ): NodeSurvey {
-  const homes = new Map<string, Set<number>>();
-  for (const serviceId of services) homes.set(serviceId, new Set());
+  const nodesByService = new Map<string, Set<number>>();
+  for (const serviceId of services) nodesByService.set(serviceId, new Set());
   const failures = new Map<string, number[]>();
   for (const [order, info] of nodes.entries()) {
-    if (info.activeByService.size < homes.size) {
-      for (const serviceId of info.activeByService.keys()) homes.get(serviceId)?.add(order);
+    if (info.activeByService.size < nodesByService.size) {
+      for (const serviceId of info.activeByService.keys()) nodesByService.get(serviceId)?.add(order);
     } else {
-      for (const [serviceId, orders] of homes) if (info.activeByService.has(serviceId)) orders.add(order);
+      for (const [serviceId, orders] of nodesByService)
+        if (info.activeByService.has(serviceId)) orders.add(order);
     }
     for (const key of info.failures.keys()) {
       const orders = failures.get(key);
@@ -97,7 +95,7 @@ export function surveyNodes(
       else orders.push(order);
     }
   }
-  return { nodes, mapOrder, nodesByService: homes, failures, trees: new Map(), current: undefined };
+  return { nodes, mapOrder, nodesByService, failures, trees: new Map(), current: undefined };
 }
 
 /**
@@ -116,7 +114,7 @@ export function prepareTree(
   ranking: Ranking,
 ): Tree {
   const { current } = field;
-  // A descriptor can be any string, so its length comes first.
+  // A descriptor can be any string, so each is prefixed with its length to keep the key unambiguous.
   let key = staticFilterKey(demand);
   for (const descriptor of spread) key += `${descriptor.length}:${descriptor}`;
   let tree = field.trees.get(key);
@@ -173,7 +171,10 @@ export function finishGroup({ nodesByService }: NodeSurvey, tree: Tree, { servic
 
 const tieBreakBound = 1 << 30;
 
-/** Adds a node to a heap at a new place among its equals: SwarmKit goes over its nodes again for each group. */
+/**
+ * Adds a node to a heap with a new random tie-break, because SwarmKit iterates over its map of nodes again for each
+ * group.
+ */
 function enter({ mapOrder }: Tree, heap: Heap, ranked: RankedNode): void {
   ranked.tieBreak = mapOrder(tieBreakBound);
   push(heap, ranked);
@@ -186,7 +187,8 @@ export function leafOf(tree: Tree, order: number): Branch {
 }
 
 /**
- * The node at the top of an idle heap may be outdated. Its task count only grows, so it can only move down.
+ * Removes and returns the best idle node of a leaf. The top node's task count may be outdated. Counts only grow, so
+ * such a node is updated and moved down the heap.
  */
 function takeIdle(tree: Tree, { idle }: Branch): RankedNode | undefined {
   for (;;) {
@@ -256,7 +258,7 @@ function buildTree(
     let at = root;
     for (const preference of preferences) at = childOf(at, labelValue(info.node, preference));
     leaves.push(at);
-    // Nodes that can never fit would stay without tasks and so come first each time.
+    // Leave out nodes that can never fit: they would get no tasks, and so stay at the top of the heap.
     if (!passesStaticFilters(demand, info)) continue;
     at.idle.push({
       info,

@@ -92,7 +92,7 @@ export interface ImageBehaviour {
     readonly milliCpus?: number;
     /** CPU time for each request. */
     readonly cpuPerRequest?: number;
-    /** If it is stated, it can run out (agent/memory.ts). */
+    /** The memory that the program uses. Only a program that sets this can run out of memory (agent/memory.ts). */
     readonly memoryBytes?: number;
   };
   /** The program's log output. Times count from the start of the program. */
@@ -144,9 +144,9 @@ export interface ImageBehaviours {
   readonly everywhere: Map<string, ImageBehaviour>;
   /** By host. */
   readonly onHost: Map<string, Map<string, ImageBehaviour>>;
-  /** By the name of the service. */
+  /** The programs that are set for single services, by service name. */
   readonly programs?: ReadonlyMap<string, ServiceProgram>;
-  /** By image, on all hosts. They are apart from the scripts, so that setting one changes no service. */
+  /** Each image's `oneOffExit`, for all hosts. Stored apart from the scripts, so that setting it affects no service. */
   oneOffExits?: ReadonlyMap<string, number>;
 }
 

@@ -15,7 +15,7 @@ export interface ImageConfig {
   readonly contents: BaseImage | 'unknown';
   /** False if the image may have an entrypoint or a command that is not listed here. */
   readonly commandKnown: boolean;
-  /** The name of the well-known server that it is, or is built on. That one's command is shown, and is not run. */
+  /** The well-known server image that this image is or is built on. The server's command is shown, but not run. */
   readonly server?: string;
   readonly entrypoint: readonly string[];
   readonly cmd: readonly string[];
@@ -34,7 +34,7 @@ export interface ImageConfig {
   readonly shell?: readonly string[];
   /** The platforms that it was built for; absent: any. */
   readonly platforms?: readonly Platform[];
-  /** This and the next two come from `docker commit`. */
+  /** `author`, `comment` and `files` come from `docker commit`. */
   readonly author?: string;
   readonly comment?: string;
   /** The files that the container had written, as the entries of a `Layer`. */
@@ -72,7 +72,7 @@ export const unknownConfig: ImageConfig = {
   labels: [],
 };
 
-/** The configuration of an image; a local image is its own origin. */
+/** The configuration of an image; a local image can be passed as its own origin. */
 export function imageConfig({ name, built }: ImageOrigin): ImageConfig {
   if (built !== undefined) return built.config;
   const build = buildOf(name);

@@ -1,4 +1,4 @@
-// What a program needs from other services.
+// The dependencies of a simulated program: the services that it must reach, by host name and port.
 
 export interface NeededHost {
   readonly name: string;
@@ -6,9 +6,9 @@ export interface NeededHost {
 }
 
 export interface Need extends NeededHost {
-  /** The other services that can meet it. */
+  /** Other services that can also satisfy this dependency. */
   readonly others?: readonly NeededHost[];
-  /** How many of their containers must answer. Default: 1. With 0 the need is optional. */
+  /** How many containers of all these services must answer. Default: 1. With 0 the dependency is optional. */
   readonly atLeast?: number;
 }
 

@@ -1,10 +1,11 @@
-// A probe is a request with which a condition measures a service. It takes the same routes as any other, but leaves
-// no trace: it moves no round robin on, and draws from no random stream of the swarm. Its number chooses its backends.
+// A probe is a request that tests a condition such as `web responds`. It takes the same routes as any other request,
+// but does not affect the run: it advances no round robin, and uses none of the swarm's random streams. Instead, the
+// probe's own numbers select its backends.
 
 export interface ProbeMark {
-  /** How many requests its client had before it. */
+  /** How many requests the client sent before this probe. */
   readonly serial: number;
-  /** Its turn in the round robin of the machine that it is sent to. */
+  /** The probe's position in the round robin of the machine that receives it. */
   readonly turn: number;
 }
 
@@ -12,8 +13,8 @@ export interface ProbeMark {
 const goldenRatio = 0x9e3779b9;
 
 /**
- * The backend that a probe takes. Of consecutive probes, each backend gets one in every round. Behind the first
- * service, each round begins at another backend, so that every caller meets every backend.
+ * The backend that a probe takes. Consecutive probes visit each backend once per round. For services after the first on
+ * the route, each round begins at another backend, so that every caller meets every backend.
  * @param depth how many services the probe has passed
  */
 export function probedAmong<T>(backends: readonly T[], probe: ProbeMark, depth: number): T | undefined {
@@ -25,7 +26,10 @@ export function probedAmong<T>(backends: readonly T[], probe: ProbeMark, depth: 
   return backends[(probe.serial + Math.floor(fraction * length)) % length];
 }
 
-/** The probe as one of several machines gets it. Each has a round robin of its own, which starts at another backend. */
+/**
+ * Renumbers a probe for the machine that receives it, when probes are spread over several machines. Each machine gets
+ * its own round robin, which starts at a different backend.
+ */
 export function sharedAmong(machines: number, { serial, turn }: ProbeMark): ProbeMark {
   return { serial, turn: Math.floor(turn / machines) + (turn % machines) };
 }

@@ -52,7 +52,7 @@ export interface NodeEndpoints {
    */
   readonly state: 'alive' | 'failed';
   readonly endpoints: readonly ServiceEndpoint[];
-  /** Names the load balancers of the endpoints. Versions that differ only in their tasks have the same string. */
+  /** A key for the load balancers of the endpoints. It is equal for versions that differ only in their tasks. */
   readonly services: string;
 }
 
@@ -76,7 +76,7 @@ export type GossipMessage =
     }
   /** A full state sync. The receiver replies with its own full state. */
   | { readonly kind: 'gossip.sync'; readonly records: readonly NodeEndpoints[] }
-  /** A sync that a node answers only if it knows endpoints. */
+  /** Asks for a node's full state. The node replies only if it knows any endpoints. */
   | { readonly kind: 'gossip.recall' }
   | { readonly kind: 'gossip.synced'; readonly records: readonly NodeEndpoints[] }
   /**
@@ -103,24 +103,24 @@ export interface HttpRequest {
   readonly body?: string;
   /** The `Host` header and the published port, by which a proxy routes it. */
   readonly site?: { readonly host: string; readonly port: number };
-  /** The client's request that it is made for. */
+  /** Identifies the client's original request, on whose behalf this request is sent. */
   readonly trace?: { readonly stream: number; readonly id: number };
 }
 
-/** What conditions and `lab load` ask for. */
+/** The request that `lab load` and conditions such as `web responds` send. Servers do not log it. */
 export const unloggedRequest: HttpRequest = { method: 'GET', path: '/', agent: '' };
 
-/** `OPTIONS *` is about the server itself, so it answers without the services that it needs. */
+/** `OPTIONS *` is about the server itself, so the server responds without calling its dependencies. */
 export const serverPing: HttpRequest = { method: 'OPTIONS', path: '*', agent: '' };
 
 /** A step on the route of a request, and what is wrong if the request ends there. */
 export interface Hop {
-  /** The service that sends it. Absent if `service` has the request already, or gets it from the client. */
+  /** The service that sends the request. Absent if `service` has the request already, or gets it from the client. */
   readonly from?: string;
   readonly service: string;
   readonly problem:
     | 'no answer'
-    /** Of the group that begins with `service`. */
+    /** Too few containers of `service` and its peers respond (`Need.atLeast`). */
     | 'too few members'
     /** The proxy has the address of a task that has stopped. */
     | 'stale address'
@@ -128,7 +128,7 @@ export interface Hop {
     | 'other network'
     /** The last poll of the proxy gave no backend for the request. */
     | 'no route'
-    /** The same, because that poll failed. */
+    /** The proxy has no backend for the request, because its last poll failed. */
     | 'no manager';
 }
 

@@ -1,4 +1,5 @@
-// What `forward_auth` and snippets in the labels of caddy-docker-proxy mean for the route of a request.
+// Reads `forward_auth` directives and snippets from the labels of caddy-docker-proxy, and converts them to middlewares.
+// A *block* is the group of labels under one key, such as `caddy` or `caddy_1`. It defines a site or a snippet.
 
 import type { Labels } from '../spec.ts';
 import type { Middleware } from './types.ts';
@@ -9,7 +10,9 @@ function directivesIn(labels: Labels, block: string, directive: string): Labels 
   return labels.filter(([key]) => key.startsWith(`${block}.`) && end.test(key));
 }
 
-/** A snippet that no labels define may be in the proxy's Caddyfile, so its name has that provider. */
+/**
+ * A snippet's middleware name. It ends in `@caddyfile`, because a snippet that no label defines may be in that file.
+ */
 function snippetName(name: string): string {
   return `${name}@caddyfile`;
 }
@@ -22,7 +25,7 @@ export function middlewaresIn(service: string, labels: Labels, block: string): r
   ];
 }
 
-/** One for each snippet, and one for each `forward_auth`. */
+/** The middlewares that a service's labels define: one for each snippet, and one for each `forward_auth`. */
 export function caddyMiddlewares(service: string, labels: Labels): readonly Middleware[] {
   const blocks = labels.filter(([key]) => /^caddy(?:_\d+)?$/.test(key));
   return blocks.flatMap(([block, title]): readonly Middleware[] => {
@@ -39,7 +42,7 @@ export function caddyMiddlewares(service: string, labels: Labels): readonly Midd
 
 function forwardAuth(service: string, key: string, value: string): Middleware {
   const middleware = { name: `${service}/${key}`, definition: '', chain: [], outlivesTasks: true } as const;
-  // Below another directive, or with a matcher, it may apply to some requests only.
+  // Below another directive, or with a matcher, `forward_auth` may apply to some requests only.
   const isForAll = key.split('.').length === 2 && !/^[/@]/.test(value);
   const [, host] = /^(?:\* )?(?:\w+:\/\/)?([\w.-]+)(?::\d+)?$/.exec(value) ?? [];
   const authHost = /^\{\{-?\s*upstreams\b/.test(value) ? service : host;

@@ -1,4 +1,4 @@
-// The options and labels of caddy-docker-proxy (caddy-docker-proxy: cmd.go, generator/).
+// Parses the options and labels of caddy-docker-proxy (caddy-docker-proxy: cmd.go, generator/).
 
 import { second } from '../duration.ts';
 import { lookupLabel } from '../labels.ts';
@@ -32,7 +32,7 @@ export function caddySettings({ argv, env }: ProxyInput): ProxySettings {
   };
 }
 
-/** Undefined if the labels have no `reverse_proxy`, and define nothing that one may use. */
+/** Parses a service's labels into routes. Returns undefined if they have no `reverse_proxy` and no middleware. */
 export function caddyExposure(
   settings: ProxySettings,
   service: string,
@@ -114,10 +114,10 @@ function matcherParts(matcher: string, site: string, labels: Labels): ReadonlyMa
   );
 }
 
-/** More than the length of any path. */
+/** Added to the priority of a site with a host name, so that it outranks a wildcard site with a path of any length. */
 const namedHostPriority = 10_000;
 
-/** A site with a host name has HTTPS, unless its scheme or port says otherwise. */
+/** Parses a site address. A site with a host name has HTTPS, unless its scheme or port says otherwise. */
 export function siteOf(text: string): WebAddress | undefined {
   if (isWebAddress(text)) return parseWebAddress(text);
   if (text.startsWith(':')) return parseWebAddress(`http://${anyHost}${text}`);

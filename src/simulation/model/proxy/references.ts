@@ -6,19 +6,19 @@ import type { Exposure, Match, Middleware, ProxySettings, Router, RouterMistake 
 
 type Spec = Pick<ServiceSpec, 'name' | 'task'>;
 
-/** A router with all that it refers to. Services have their names in the swarm. */
+/** The result of following a router's references. Services are identified by their names in the swarm. */
 export interface Resolution {
   mistake?: RouterMistake | undefined;
-  /** As in `Router`. */
+  /** The part of the router, or of an object that it refers to, that is not simulated (see `Router.unread`). */
   unread?: string | undefined;
-  /** The services whose labels alone define something that it needs. */
+  /** The services that are the only source of a pool or middleware that the router needs. */
   readonly definers: string[];
   /** The services that have to allow each request, in order. */
   readonly authServices: string[];
   attempts: number;
 }
 
-/** The service that a host name stands for. A short name may be that of several, so the given order decides. */
+/** The service that a host name stands for. If several services have that alias, returns the first of them. */
 export function serviceAtHost<S extends Spec>(host: string, services: readonly S[]): S | undefined {
   const wanted = host.replace(/^tasks\./, '');
   return (
@@ -31,13 +31,13 @@ export function serviceAtHost<S extends Spec>(host: string, services: readonly S
 interface PoolMember {
   readonly name: string;
   readonly service: string;
-  /** Those of all its routers. */
+  /** The hosts and paths that the service's routers match. */
   readonly matches: readonly Match[];
 }
 
 /**
- * Traefik merges the pools of one name. That is meant if their services answer the same requests, as two releases do.
- * Otherwise a part of the requests for one site reaches another.
+ * Whether a pool contains services of different sites. Traefik merges pools with the same name. That is intended if
+ * their services answer the same requests, as two releases do. Otherwise some requests for one site reach another.
  */
 function mixesSites(members: readonly PoolMember[], wanted: readonly Match[]): boolean {
   const isMeant = ({ matches }: PoolMember): boolean =>
@@ -51,7 +51,7 @@ export class Definitions {
   readonly #middlewares: { readonly middleware: Middleware; readonly service?: string }[];
   readonly #pools: PoolMember[] = [];
 
-  /** @param networkIds those of the proxy */
+  /** @param networkIds the proxy's networks */
   constructor(settings: ProxySettings, services: readonly Spec[], networkIds: readonly string[]) {
     const isNear = ({ task }: Spec): boolean =>
       task.networks.some(({ target }) => networkIds.includes(target));
@@ -83,7 +83,7 @@ export class Definitions {
     else if (second === undefined) found.definers.push(first.service);
   }
 
-  /** @param chains those that lead to it */
+  /** @param chains the chain middlewares that lead to this middleware, to detect a cycle */
   #followMiddleware(name: string, found: Resolution, chains: readonly string[]): void {
     if (found.mistake !== undefined) return;
     const [first, ...others] = this.#middlewares.filter(({ middleware }) => middleware.name === name);

@@ -1,4 +1,4 @@
-// The options and labels of Traefik 1.7 (traefik v1.7: configuration/, provider/docker, provider/label).
+// Parses the options and labels of Traefik 1.7 (traefik v1.7: configuration/, provider/docker, provider/label).
 
 import { second } from '../duration.ts';
 import type { Labels } from '../spec.ts';
@@ -20,7 +20,10 @@ import type { Correction, EntryPoint, Exposure, Pool, ProxyInput, ProxySettings,
 export const virtualIpLabel = 'traefik.backend.loadbalancer.swarm';
 const tagsLabel = 'traefik.tags';
 
-/** Flags override its file. It reads no variables, and ignores a space before a flag. */
+/**
+ * Reads the settings of Traefik 1. Flags override its file. It reads no environment variables, and ignores a space
+ * before a flag.
+ */
 export function traefik1Settings({ argv, settings = [] }: ProxyInput): ProxySettings {
   const words = argv.map((word) => word.trim());
   const options = new Map([...optionsIn(settings), ...flagsIn(words)]);
@@ -79,7 +82,7 @@ function entryPointsOf(words: readonly string[], options: Options): readonly Ent
   });
 }
 
-/** Such as `--entrypoints=Name:https Address::443 TLS`. The value may be a word of its own. */
+/** Parses a flag such as `--entrypoints=Name:https Address::443 TLS`. The value may be a word of its own. */
 function entryPointInFlag(word: string): readonly Options[] {
   const text = word.toLowerCase().replace(/^--entrypoints[= ]['"]?|['"]$/g, '');
   if (!/(?:^| )name:/.test(text)) return [];
@@ -87,7 +90,10 @@ function entryPointInFlag(word: string): readonly Options[] {
   return [new Map(fields.map(([key = '', value = '']) => [key, value]))];
 }
 
-/** The labels of each frontend, without their prefix. A named segment inherits those that have no name. */
+/**
+ * The labels of each frontend, without their prefix. A named segment, as in `traefik.SEGMENT.port`, inherits the labels
+ * that name no segment.
+ */
 function segmentsOf(labels: Labels): ReadonlyMap<string, Options> {
   const common = new Map<string, string>();
   const named = new Map<string, Map<string, string>>();
@@ -100,11 +106,11 @@ function segmentsOf(labels: Labels): ReadonlyMap<string, Options> {
   return new Map([...named].map(([segment, own]) => [segment, new Map([...common, ...own])]));
 }
 
-/** The labels of later versions are left out: as segments, they would have no rule of their own. */
+/** Matches a segment's label. Excludes the labels of later versions, which would become segments without a rule. */
 const segmentLabel =
   /^traefik\.(?!(?:frontend|backend|http|tcp|udp)\..*\.|frontend\.|backend\.)(.+?)\.(port|weight|protocol|backend|frontend\..+)$/;
 
-/** Undefined if the labels ask for no route. */
+/** Parses a service's labels into routes. Returns undefined if they ask for no route. */
 export function traefik1Exposure(
   settings: ProxySettings,
   service: string,
@@ -149,7 +155,7 @@ interface Frontend {
   readonly pool: string;
 }
 
-/** Without a port, a service has not asked for it. */
+/** The rule for a frontend that has none. Undefined without a domain, or if no port label asks for a route. */
 function defaultRule(service: string, own: Options, settings: ProxySettings): string | undefined {
   const domain = own.get('domain') || settings.domain;
   return domain && own.has('port') ? `Host:${service.replaceAll('_', '-')}.${domain}` : undefined;

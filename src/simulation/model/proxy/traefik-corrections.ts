@@ -1,4 +1,4 @@
-// The labels that a service lacks, if it has a rule for Traefik and still gets no route.
+// Suggests label changes for a service that has a Traefik rule and still gets no route.
 
 import { lookupLabel } from '../labels.ts';
 import type { Labels } from '../spec.ts';
@@ -9,7 +9,10 @@ import type { Correction, ProxySettings } from './types.ts';
 
 const routerPrefix = 'traefik.http.routers.';
 
-/** A label that has another value is left alone: the service may be meant for another proxy, or for none. */
+/**
+ * The labels to add or change. An existing `traefik.enable` or constraint label is left alone, because the service may
+ * be meant for another proxy, or for none.
+ */
 export function traefikCorrections(settings: ProxySettings, labels: Labels): readonly Correction[] {
   const options = new Map(labels.map(([key, value]) => [key.toLowerCase(), value]));
   const routers = [...sectionsOf(options, routerPrefix)].filter(([, own]) => own.has('rule'));

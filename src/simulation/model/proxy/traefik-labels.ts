@@ -1,4 +1,5 @@
-// The routers, pools and middlewares in the labels of a service (traefik: pkg/provider/docker/config.go).
+// Parses the Traefik labels of a service into routers, pools and middlewares (see types.ts). Follows Traefik's
+// pkg/provider/docker/config.go.
 
 import { second } from '../duration.ts';
 import { lookupLabel } from '../labels.ts';
@@ -15,7 +16,7 @@ const checkKey = 'loadbalancer.healthcheck';
 const urlKey = 'loadbalancer.server.url';
 
 /** What the routers of one service have in common. */
-interface Labelled {
+interface RouterContext {
   readonly major: TraefikVersion['major'];
   readonly settings: ProxySettings;
   readonly labels: Labels;
@@ -23,7 +24,7 @@ interface Labelled {
   readonly pools: ReadonlyMap<string, Options>;
 }
 
-/** Undefined if the labels ask for no HTTP route. */
+/** Parses a service's labels into routes. Returns undefined if they ask for no HTTP route. */
 export function traefikExposure(
   { major, prefixes }: TraefikVersion,
   settings: ProxySettings,
@@ -41,13 +42,13 @@ export function traefikExposure(
   if (pools.size === 0) pools.set(defaultName, new Map());
   if (routers.size === 0 && pools.size === 1) routers.set(defaultName, new Map());
 
-  const labelled = { major, settings, labels, defaultName, pools };
+  const context = { major, settings, labels, defaultName, pools };
   const sections = sectionsOf(options, 'traefik.');
   const [specific, conflicting] = prefixes.flatMap((prefix) => sections.get(prefix) ?? []);
   const lacksPort = [...pools.values()].some((own) => !own.has(portKey) && !own.has(urlKey));
   const unknownLabel = findUnknownLabel(major, labels);
   return {
-    routers: [...routers].flatMap(([name, own]) => routerOf(name, own, labelled) ?? []),
+    routers: [...routers].flatMap(([name, own]) => routerOf(name, own, context) ?? []),
     pools: [...pools].map(([name, own]) => poolOf(name, own)),
     middlewares: [...definitionsIn(labels, options, 'traefik.http.middlewares.')].flatMap(
       ([name, own]) => middlewareOf(name, own, (each) => withoutProvider(major, each)) ?? [],
@@ -70,7 +71,7 @@ function poolOf(name: string, own: Options): Pool {
   return { name, port, check: { interval, timeout } };
 }
 
-/** By their names as they are written: case matters in a reference, but not in an option. */
+/** Groups options by the name after `prefix`. Names keep their case, which matters in references but not in options. */
 function definitionsIn(labels: Labels, options: Options, prefix: string): Map<string, Options> {
   return new Map(
     [...sectionsOf(options, prefix)].map(([name, own]) => {
@@ -80,8 +81,8 @@ function definitionsIn(labels: Labels, options: Options, prefix: string): Map<st
   );
 }
 
-function routerOf(name: string, own: Options, labelled: Labelled): Router | undefined {
-  const { major, settings, labels, defaultName, pools } = labelled;
+function routerOf(name: string, own: Options, context: RouterContext): Router | undefined {
+  const { major, settings, labels, defaultName, pools } = context;
   const [firstPool = ''] = pools.keys();
   const pool = withoutProvider(major, own.get('service') || firstPool);
   const rule = own.get('rule') || `Host(\`${defaultName}\`)`;
@@ -89,9 +90,9 @@ function routerOf(name: string, own: Options, labelled: Labelled): Router | unde
   const matches = parseRule(rule);
   const hosts = matches ?? hostsInRule(rule);
   const isInternal = pool.endsWith('@internal');
-  // Such a router only redirects every host to HTTPS.
+  // Two kinds of router without a host are ignored. The first redirects every host to HTTPS.
   const redirects = isInternal || /redirect|https/i.test(own.get('middlewares') ?? '');
-  // And this one shows an error page for the hosts that no other router has.
+  // The second shows an error page for the hosts that no other router has.
   const isLastResort = own.get('priority') === '1' && /error/i.test(own.get('middlewares') ?? '');
   if (pool === 'noop@internal' || (hosts.length === 0 && (redirects || isLastResort))) return undefined;
 
@@ -103,7 +104,7 @@ function routerOf(name: string, own: Options, labelled: Labelled): Router | unde
   ];
   const isRuleRead = matches !== undefined && (own.has('rule') || !settings.hasDefaultRule);
   const isInvalid = isInvalidRule(rule);
-  const unread = isRuleRead ? unreadPart(own, pools.get(pool), labelled) : 'its rule';
+  const unread = isRuleRead ? unreadPart(own, pools.get(pool), context) : 'its rule';
   return {
     name,
     label: labels.find(([key]) => key.toLowerCase() === `traefik.http.routers.${name}.rule`)?.[0] ?? '',
@@ -127,14 +128,14 @@ function entryPointsOf(router: Options, { entryPoints }: ProxySettings): readonl
     .map((each) => ({ ...each, isTls: each.isTls || hasSection(router, 'tls') }));
 }
 
-/** What may keep a request from its backend, and is not simulated. */
+/** Names a setting that is not simulated and may keep a request from its backend. Undefined if there is none. */
 function unreadPart(
   router: Options,
   pool: Options | undefined,
-  { major, settings, labels }: Labelled,
+  { major, settings, labels }: RouterContext,
 ): string | undefined {
   if (pool?.has(urlKey)) return 'its backend';
-  // Traefik tells `WEB` from `web`, but its options are read here in lower case.
+  // Traefik distinguishes `WEB` from `web`, but its options are read here in lower case.
   if (/[A-Z]/.test(router.get('entrypoints') ?? '')) return 'the case of its entry point';
   const unreadable = findUnreadableLabel(major, labels);
   if (unreadable !== undefined) return `the value of ${unreadable}`;

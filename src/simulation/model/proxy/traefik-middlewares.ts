@@ -1,9 +1,9 @@
-// What a middleware of Traefik means for the route of a request (traefik: pkg/server/middleware).
+// Parses a Traefik middleware, as far as it affects the route of a request (traefik: pkg/server/middleware).
 
 import { listIn, type Options, sectionsOf } from './options.ts';
 import type { Middleware } from './types.ts';
 
-/** By the kind of middleware. */
+/** The option that each kind of middleware requires. */
 const requiredOptions = new Map(
   Object.entries({
     addprefix: 'prefix',
@@ -29,7 +29,7 @@ export function middlewareOf(
   if (kinds.has('retry') && attempts <= 0) return undefined;
   for (const [kind, own] of sectionsOf(options, '')) {
     const required = requiredOptions.get(kind);
-    // Of a middleware in a file, only its kind may have been kept.
+    // A middleware from a settings file may be recorded with only its kind. Its options are then not checked.
     if (required !== undefined && !own.has('') && !own.get(required)) return undefined;
   }
   const pool = options.get('errors.service');

@@ -10,7 +10,7 @@ const everything: Match = { host: anyHost, path: '/', isPrefix: true };
 const quotedValue = /`[^`]*`|"[^"]*"/g;
 const token = /\w+\((?:\s*(?:`[^`]*`|"[^"]*")\s*,?)*\)|&&|\|\||\w+|\S/g;
 
-/** @returns the alternatives; undefined for a rule with anything else */
+/** The hosts and paths that a rule matches, as alternatives. Undefined if the rule has any other condition. */
 export function parseRule(rule: string): readonly Match[] | undefined {
   const tokens: string[] = rule.match(token) ?? [];
   const take = (wanted: string): boolean => tokens[0] === wanted && tokens.shift() !== undefined;
@@ -38,11 +38,14 @@ export function parseRule(rule: string): readonly Match[] | undefined {
   return tokens.length === 0 ? matches : undefined;
 }
 
-/** Those of Traefik 2 and 3. */
+/** A call of any matcher of Traefik 2 or 3, after each quoted value has been replaced by `#`. */
 const matcherCall =
   /\b(?:host(?:header|regexp)?|path(?:prefix|regexp)?|method|headers?(?:regexp)?|query(?:regexp)?|clientip)\(#(?:,#)*,?\)/gi;
 
-/** Whether no version of Traefik can parse it. A template, or a text without a call, may stand for a valid rule. */
+/**
+ * Whether no version of Traefik can parse the rule. Returns false for a template or a text without a matcher call,
+ * because either may be a placeholder for a valid rule.
+ */
 export function isInvalidRule(rule: string): boolean {
   if (!/[(:]/.test(rule) || rule.includes('{{') || rule.includes('\\"')) return false;
   // Each value becomes `#`, and each valid expression `@`, until one is left.
@@ -51,7 +54,7 @@ export function isInvalidRule(rule: string): boolean {
     before = rest;
     rest = rest.replace(/!@|\(@\)|@(?:&&|\|\|)@/g, '@');
   }
-  // A bare word may stand in for a variable that has a list of hosts, or a further condition.
+  // A bare word is allowed: it may be the placeholder of a variable with a list of hosts or a further condition.
   return rest !== '@' && !/(?:^|[(&|@])[\w-]+(?:$|[)&|])/.test(rest);
 }
 

@@ -1,4 +1,4 @@
-// The labels that Traefik can decode. It skips a service that has any other (traefik: pkg/config/dynamic).
+// The labels that Traefik can decode. Traefik skips a service that has any other label (traefik: pkg/config/dynamic).
 
 import type { Labels } from '../spec.ts';
 
@@ -49,7 +49,7 @@ const optionsByKey: Readonly<Record<string, string>> = {
   'middlewares.stripPrefix': 'prefixes forceSlash:bool',
 };
 
-/** The options that only the other major version has. */
+/** By major version, the options that this version lacks. */
 const lackedBy = {
   2: /^routers\.(?:rulesyntax|observability|respondingtimeouts)/,
   3: /^middlewares\.headers\.accesscontrolalloworigin$/,
@@ -90,7 +90,10 @@ export function findUnknownLabel(major: 2 | 3, labels: Labels): string | undefin
   return labels.find(([key]) => valuesOf(major, key) === undefined)?.[0];
 }
 
-/** A value of the wrong type may stand in for a variable, so it is no certain mistake. */
+/**
+ * The key of the first label whose value has the wrong type. That is not necessarily a mistake, because the value may
+ * be the placeholder of a variable.
+ */
 export function findUnreadableLabel(major: 2 | 3, labels: Labels): string | undefined {
   return labels.find(([key, value]) => valuesOf(major, key)?.test(value) === false)?.[0];
 }

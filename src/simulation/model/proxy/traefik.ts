@@ -1,4 +1,4 @@
-// The options of Traefik's provider for swarms (traefik: pkg/provider/docker, pkg/provider/configuration.go).
+// Parses the options of Traefik 2 and 3 (traefik: pkg/provider/docker, pkg/provider/configuration.go).
 
 import { second } from '../duration.ts';
 import {
@@ -17,14 +17,14 @@ import type { EntryPoint, ProxyInput, ProxySettings } from './types.ts';
 
 export interface TraefikVersion {
   readonly major: 2 | 3;
-  /** The middle parts of `traefik.*.network` and `traefik.*.lbswarm` that it reads. */
+  /** The middle parts of `traefik.*.network` and `traefik.*.lbswarm` that this version reads. */
   readonly prefixes: readonly string[];
 }
 
-/** The first of the settings from Traefik's main file, which may have no other about routes. */
+/** Marks `ProxyInput.settings` as read from Traefik's main file, even if that file says nothing about routes. */
 export const mainFileMark = 'source=file';
 
-/** It reads only one source: a file, else flags, else variables. */
+/** Traefik's options. It reads only one source: its main file, or else flags, or else environment variables. */
 export function traefikOptions({ argv, env, settings = [] }: ProxyInput): Options {
   if (settings.includes(mainFileMark)) return optionsIn(settings);
   const flags = flagsIn(argv);
@@ -47,7 +47,7 @@ export function traefikSettings({ major }: TraefikVersion, input: ProxyInput): P
     isTrue(providers.get(name)?.get(''), true) ? providers.get(name) : undefined,
   );
   const inSwarmMode = isTrue(docker?.get('swarmmode')) ? docker : undefined;
-  // Traefik does not start with the option of the other version.
+  // Traefik does not start if Swarm is enabled with the option of the other major version.
   const [own, foreign] = major === 3 ? [swarm, inSwarmMode] : [inSwarmMode, swarm];
   const forServices = foreign === undefined ? own : undefined;
   const provider = forServices ?? docker ?? swarm;
@@ -95,7 +95,7 @@ function providerOf(major: TraefikVersion['major']): string {
   return major === 2 ? 'docker' : 'swarm';
 }
 
-/** What the labels of services define is named without its provider. */
+/** Removes the Swarm provider's suffix from a reference, because definitions from labels are stored without it. */
 export function withoutProvider(major: TraefikVersion['major'], reference: string): string {
   const suffix = `@${providerOf(major)}`;
   return reference.endsWith(suffix) ? reference.slice(0, -suffix.length) : reference;
@@ -117,7 +117,7 @@ function fileDefinitions(
   };
 }
 
-/** Traefik would not start with it, so it stands for the value of a variable. */
+/** Whether an option's value is so invalid that Traefik would not start. It is taken for a variable's placeholder. */
 function isUnreadable([name, value]: readonly [string, string]): boolean {
   if (/^entrypoints\.[^.]*\.address$/.test(name)) return !/:\d/.test(value);
   const isSwitch = /^providers\.(?:docker|swarm)(?:\.(?:swarmmode|exposedbydefault))?$/.test(name);

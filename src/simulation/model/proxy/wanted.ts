@@ -1,4 +1,4 @@
-// The routes that the labels of a service ask for, even if the proxy does not give them.
+// The routes that the labels of a service ask for, even if the proxy does not create them.
 
 import { equalData } from '../equal.ts';
 import { tryParseImage } from '../images/image.ts';
@@ -14,7 +14,7 @@ type Spec = Pick<ServiceSpec, 'name' | 'labels' | 'task'>;
 
 export interface WantedExposure extends Exposure {
   readonly isOnContainers: boolean;
-  /** The labels that it would take. The rest of this describes the service with them. */
+  /** The label changes that the routes need. The other fields describe the service with these changes applied. */
   readonly corrections: readonly Correction[];
 }
 
@@ -35,7 +35,7 @@ export function wantedExposure(
   return local ?? own ?? read(makeLabels([...container.labels, ...labels]), true);
 }
 
-/** What the labels of these services define while all of them run. */
+/** The pools and middlewares that the labels of these services would define if all of the services were running. */
 export function wantedDefinitions(
   product: Product,
   settings: ProxySettings,
@@ -54,14 +54,14 @@ export function wantedDefinitions(
   return definitions;
 }
 
-/** Whether the proxy finds no fault with the labels, wherever they are. */
+/** Whether the labels have no mistake and need no correction, be they on the service or on its containers. */
 export function isAccepted({ mistake, corrections }: WantedExposure): boolean {
   return mistake === undefined && corrections.length === 0;
 }
 
 /**
- * The rules of the routers to which a poll has given no route, without the matches for which another route is
- * a real alternative.
+ * The rules of the routers that got no route in a poll. Hosts and paths are left out if another service has a route for
+ * them and can answer instead (`canAnswerFor`).
  */
 export function missingRules(
   product: Product,
@@ -75,7 +75,7 @@ export function missingRules(
       routes.some(
         ({ service, matches }) =>
           matches.some((other) => equalData(match, other)) &&
-          services.some((other) => other.name === service && standsIn(other, spec)),
+          services.some((other) => other.name === service && canAnswerFor(other, spec)),
       );
     return (wantedExposure(product, settings, spec)?.routers ?? [])
       .filter(({ name }) => !routed.has(name))
@@ -87,10 +87,10 @@ export function missingRules(
 }
 
 /**
- * Another release of a program can answer for it, and any program for a service that is switched off. A
- * fallback page cannot.
+ * Whether `other` can answer a service's requests: it runs another release of the same image, or the service is scaled
+ * to 0. A fallback page cannot answer for a service that should run.
  */
-function standsIn(other: ServiceSpec, { mode, task }: ServiceSpec): boolean {
+function canAnswerFor(other: ServiceSpec, { mode, task }: ServiceSpec): boolean {
   const isOff = mode.kind === 'replicated' && mode.replicas === 0;
   return (
     isOff || tryParseImage(other.task.container.image)?.path === tryParseImage(task.container.image)?.path
@@ -98,8 +98,8 @@ function standsIn(other: ServiceSpec, { mode, task }: ServiceSpec): boolean {
 }
 
 /**
- * The route of a request, unless one that takes precedence is missing. The real proxy then sends `/api` to the service
- * of `/`, or a site to a fallback page, whose answer is not the one that was asked for.
+ * The route of a request. Returns undefined if a missing rule would have taken precedence: the real proxy then sends
+ * `/api` to the service of `/`, or a site to a fallback page, so the client does not get the answer that it asked for.
  */
 export function findWantedRoute(
   routes: readonly ProxyRoute[],
@@ -119,7 +119,7 @@ export function findWantedRoute(
   return findRoute(narrower, host, path, port) === undefined ? route : undefined;
 }
 
-/** Of two that fit the same request. */
+/** Whether `one` is at least as specific as `other` in both host and path. Both must match the same request. */
 function isAsNarrow(one: Match, other: Match): boolean {
   const hostRank = ({ host }: Match): number => (host.startsWith(anyHost) ? host.length : 2 ** 16);
   const pathRank = ({ path, isPrefix }: Match): number => path.length + Number(!isPrefix);
