@@ -27,7 +27,8 @@ import type { HealthOptions, RestartOptions, ServiceOptions, UpdateOptions } fro
 interface Option {
   readonly check: Check;
   /**
-   * @param value has passed the check
+   * Returns the command-line arguments for a value of the option.
+   * @param value has passed `check`
    * @param before the current spec; undefined for `create`
    */
   readonly words: (value: unknown, before: ServiceSpec | undefined) => readonly string[];
@@ -42,13 +43,16 @@ interface ListRules {
   readonly read?: (value: string) => string;
   /** The argument of `--x-rm` for a value. Default: the value. */
   readonly removed?: (value: string) => string;
-  /** A new value replaces an old one with the same `--x-rm` argument. Also removing it could delete both. */
+  /**
+   * Adding a value replaces the old value with the same `--x-rm` argument. No `--x-rm` is passed for the old value,
+   * because that could delete the new one too.
+   */
   readonly replaces?: true;
   /** The order of the values is significant. */
   readonly ordered?: true;
 }
 
-/** Labels, variables and generic resources. */
+/** The rules for lists of `KEY=VALUE`: labels, variables and generic resources. */
 const byKey: ListRules = { removed: (pair) => pair.split('=')[0] ?? '', replaces: true };
 const byTarget: ListRules = {
   removed: (mount) => mount.replace(/^.*target=([^,]*).*$/, '$1'),
@@ -83,8 +87,8 @@ const serviceOptions: Options<ServiceOptions> = {
   labels: flags('--label', ({ labels }) => labels.map(pair), { ...byKey, check: mapOf(text) }),
   env: flags('--env', ({ task }) => task.container.env, byKey),
   hostname: flag('--hostname', text),
-  secrets: flags('--secret', ({ task }) => task.container.secrets.map(fileText), file('secret')),
-  configs: flags('--config', ({ task }) => task.container.configs.map(fileText), file('config')),
+  secrets: flags('--secret', ({ task }) => task.container.secrets.map(fileText), fileRules('secret')),
+  configs: flags('--config', ({ task }) => task.container.configs.map(fileText), fileRules('config')),
   mounts: flags('--mount', ({ task }) => task.container.mounts.map(mountText), {
     ...byTarget,
     read: mountFlag,
@@ -131,7 +135,7 @@ function updateOptions(prefix: 'update' | 'rollback'): Options<UpdateOptions> {
 }
 
 /** Secrets and configs are removed by their names. */
-function file(kind: 'secret' | 'config'): ListRules {
+function fileRules(kind: 'secret' | 'config'): ListRules {
   const parse = (request: string) => parseFileRequest(kind, request);
   return { check: list(parsable(parse)), removed: (request) => parse(request).name };
 }
@@ -150,7 +154,7 @@ export function serviceFlags(
   before: ServiceSpec | undefined,
 ): readonly string[] {
   checkOptions(call, options);
-  return wordsOf(serviceOptions, options, before);
+  return flagsOf(serviceOptions, options, before);
 }
 
 /** Stands in for the spec of a service that does not exist, so that docker itself reports the error. */
@@ -165,7 +169,7 @@ function checkOf<T>(options: Options<T>): Check {
   return object(new Map(Object.entries<Option>(options).map(([name, { check }]) => [name, check])));
 }
 
-function wordsOf<T>(options: Options<T>, given: unknown, before: ServiceSpec | undefined): readonly string[] {
+function flagsOf<T>(options: Options<T>, given: unknown, before: ServiceSpec | undefined): readonly string[] {
   if (!isRecord(given)) return [];
   return Object.entries<Option>(options).flatMap(([name, { words }]) => {
     const value = given[name];
@@ -180,10 +184,10 @@ function flag(name: string, check: Check): Option {
 
 /** A nested options object. */
 function group<T>(options: Options<T>): Option {
-  return { check: checkOf(options), words: (value, before) => wordsOf(options, value, before) };
+  return { check: checkOf(options), words: (value, before) => flagsOf(options, value, before) };
 }
 
-/** A service keeps the command of its health check. Without a check it gets a stand-in. */
+/** The `health` option. A service keeps the command of its health check, or gets a placeholder if it has none. */
 function healthCheck(): Option {
   const { check, words } = group(healthOptions);
   return {
@@ -212,12 +216,12 @@ function flags(
       const values = textsOf(value).map(read);
       return before === undefined
         ? values.flatMap((each) => [name, each])
-        : changes(name, valuesOf(before), values, rules);
+        : updateFlags(name, valuesOf(before), values, rules);
     },
   };
 }
 
-function changes(
+function updateFlags(
   name: string,
   before: readonly string[],
   after: readonly string[],

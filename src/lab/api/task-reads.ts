@@ -1,4 +1,6 @@
-// Notices a test whose own count of tasks differs from what really runs.
+// Notices when a test reads a count of tasks that differs from what really runs, and records a "caveat": a warning that
+// is reported with the test's result. For example, a task on a lost machine is dead, but keeps the state `running`;
+// only its desired state changes.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
@@ -10,8 +12,8 @@ import type { Session } from '../session/session.ts';
 import { listedStates, servicesWithListedReplicas } from './listed-replicas.ts';
 
 /**
- * On a lost machine a task keeps the state `running`, and only its desired state changes.
- * @returns the same tasks. Such a one is a caveat once its state is read, unless its desired state has ruled it out
+ * Returns the tasks, with getters on those that are dead but listed as running. Reading the `state` of such a task
+ * counts towards a caveat, unless the test also reads its desired state, and that is no longer `running`.
  */
 export function withWatchedStates(
   tasks: readonly TaskView[],
@@ -21,14 +23,14 @@ export function withWatchedStates(
   const { unqualifiedReads } = properties.assertions.state;
   const count = (change: number) =>
     unqualifiedReads.set(service, (unqualifiedReads.get(service) ?? 0) + change);
-  return tasks.map((task) => (isDeadButListed(task, swarm) ? watched(task, count) : task));
+  return tasks.map((task) => (isDeadButListed(task, swarm) ? withCountingGetters(task, count) : task));
 }
 
 const listingCommands = ['service', 'stack', 'node', 'inspect'];
 
 /**
- * For a docker command whose output a script reads. Only the latest listing of a service counts, as a loop
- * ends with it.
+ * Records whether a docker command whose output a script reads has listed a dead task as running. A listing replaces
+ * earlier reads of the same service, because a polling loop acts only on its last result.
  */
 export function noteCapturedListing(
   { swarm, inspector, properties }: Session,
@@ -52,7 +54,7 @@ function isDeadButListed({ id, node, state }: TaskView, swarm: Swarm): boolean {
   return world.isPaused(node) || swarm.memoryOf(node)?.agent === undefined;
 }
 
-function watched(task: TaskView, count: (change: number) => void): TaskView {
+function withCountingGetters(task: TaskView, count: (change: number) => void): TaskView {
   let isCounted = false;
   let isRuledOut = false;
   return {
@@ -71,7 +73,10 @@ function watched(task: TaskView, count: (change: number) => void): TaskView {
   };
 }
 
-/** For a script that has called `lab.alive`. Only containers beyond the replicas can break an upper bound. */
+/**
+ * Adds a caveat about the unhealthy containers that `lab.alive` has left out, if the service has more containers
+ * (`total`) than replicas. Only such a surplus can violate an upper bound that the script checks.
+ */
 export function noteHiddenContainers(session: Session, service: string, total: number): void {
   if (exceedsReplicas(session, service, total))
     session.properties.assertions.addCaveat(unhealthyCaveat(service));

@@ -37,7 +37,7 @@ const checkUpdateState = oneOf(...updateStates);
 
 type LabCondition = (lab: Lab) => boolean;
 
-/** Explains why a wait fails. */
+/** Callbacks that explain why a method such as `until` has failed, or must keep waiting. */
 interface WaitDiagnostics {
   /** Why the condition cannot become true while the script only waits. A reason ends the wait early. */
   readonly never?: () => string | undefined;
@@ -81,7 +81,10 @@ export class Waiter extends Inspector {
     return tasks;
   }
 
-  /** Adds a caveat for stale tasks. Returns the tasks that may be stale. */
+  /**
+   * Returns the tasks whose records may be stale, because their machines do not report to the leader. Adds a caveat (a
+   * warning that is reported with the test's result) if a record differs from what really runs.
+   */
   #checkTasks(service: string, tasks: readonly TaskView[]): readonly TaskView[] {
     const silent = new Set(this.clients.isPolling ? [] : silentMachines(this.#swarm));
     if (silent.size === 0) return [];
@@ -109,7 +112,10 @@ export class Waiter extends Inspector {
     noteStaleRead(this.driver.session, read);
   }
 
-  /** Records a read as an assertion, so that a later fault that nothing checks gets a caveat. */
+  /**
+   * Records a query as a possible assertion, because the script may check the result itself. If faults begin only after
+   * the query, a caveat can then warn that nothing has checked their effect.
+   */
   #recordAsAssertion(method: string, service: string): void {
     if (this.clients.isPolling || this.clients.condition !== undefined) return;
     this.driver.session.properties.assertions.addRead({
@@ -193,7 +199,7 @@ export class Waiter extends Inspector {
     duration('until', limit);
     const name = `the result of the condition ${JSON.stringify(what)}`;
     const condition = (): boolean => {
-      // A function whose first parameter has a default keeps that value.
+      // Pass the lab only if `isTrue` requires a parameter, so that a parameter with a default keeps that default.
       const result: unknown = Reflect.apply(isTrue, undefined, isTrue.length > 0 ? [lab] : []);
       boolean(name, result);
       return result === true;
@@ -219,7 +225,7 @@ export class Waiter extends Inspector {
       driver.session.onWaitMet?.(what);
       return;
     }
-    // A report looks for the cause among the names that the condition reads.
+    // Evaluate the condition again to record which names it queries. The failure report looks for the cause there.
     namesRead(this.#swarm.world, () => clients.readOnly(condition));
     const reason = blocker();
     throw new WaitFailure(this.time, what, reason === undefined ? limit : undefined, reason ?? lacking?.());

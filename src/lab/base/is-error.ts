@@ -1,6 +1,6 @@
 /**
- * Also true for an error of another realm. In Jest's sandbox, those of Node's own modules are no `instanceof
- * Error`.
+ * Like `instanceof Error`, but also true for an error from another realm. In Jest's sandbox, the errors of Node's own
+ * modules fail the `instanceof` test.
  */
 export function isError(value: unknown): value is Error {
   return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]';

@@ -1,20 +1,22 @@
 // Reads the JSON of a file that was edited by hand, rewritten by a formatter, or copied from a Markdown page.
 
-/** A string, which stays, or else a line of a Markdown fence or a comment. A comment starts a line or follows a value. */
-const stringOrRemark =
+/** Matches a string (group 1), a Markdown fence or a comment. A comment starts a line or follows a value. */
+const stringOrComment =
   /("[^"\\\n]*(?:\\.[^"\\\n]*)*"|'[^'\n]*')|^[ \t]*(?:```|~~~|#).*|(?<=^|[,{}[\]"\d])[ \t]*(?:\/\/.*|\/\*[\s\S]*?\*\/)/gm;
 
-/** Replaces comments and Markdown fences with spaces, so that an error has its place in the original. */
+/**
+ * Replaces comments and Markdown fences with spaces, so that a parse error has the same position as in the original.
+ */
 export function bareJson(text: string): string {
-  return text.replace(stringOrRemark, (found, string?: string) => string ?? found.replace(/[^\r\n]/g, ' '));
+  return text.replace(stringOrComment, (found, string?: string) => string ?? found.replace(/[^\r\n]/g, ' '));
 }
 
 /** A bracket, or a string. For a key, group 1 is the key and group 2 the start of its value. */
 const bracketOrString = /[{}[\]]|"([^"\\]*(?:\\.[^"\\]*)*)"(?:\s*:\s*(?=("[^"\\]*"|\S)))?/g;
 
 /**
- * Finds a member of the object that a text starts with, among keys in any order. The text may be cut short.
- * @returns its value if that is a string without escapes, or else an empty string. Undefined if there is no such member
+ * Finds a top-level key, at any position, in the JSON object at the start of a text. The text may be truncated.
+ * @returns the key's value if it is a string without escapes, `''` for any other value, and undefined without the key
  */
 export function memberOf(text: string, key: string): string | undefined {
   if (!/^\s*\{/.test(text)) return undefined;
@@ -27,12 +29,15 @@ export function memberOf(text: string, key: string): string | undefined {
   return undefined;
 }
 
-/** The format that one of swarmlab's files names, such as `plan`. */
+/** The format that a saved file declares in its `swarmlab` key, such as `plan`. */
 export function formatNamedIn(text: string): string | undefined {
   return memberOf(text, 'swarmlab') ?? memberOf(bareJson(text), 'swarmlab');
 }
 
-/** The lines of a text, in which each object that a formatter has indented is on its first line again. */
+/**
+ * Splits JSON Lines text. An object that a formatter has spread over several lines is joined onto its first line, and
+ * its other lines become empty, so that line numbers stay the same.
+ */
 export function jsonLinesOf(text: string): readonly string[] {
   const joined = (object: string): string => object.replace(/\r?\n\s*/g, '') + object.replace(/[^\n]/g, '');
   return text.replace(/^\{\r?\n(?:[ \t].*\r?\n)+\}/gm, joined).split('\n');

@@ -1,12 +1,12 @@
-// The limit of all files of a session's machines, which are held in memory. Like `memory.ts`, it counts them again only
-// after enough has been written.
+// Limits the total size of the files on all simulated machines, because they are held in memory. Adding up the sizes is
+// slow, so it is repeated only after enough has been written.
 
 import type { Node } from './files.ts';
 
 const mebibyte = 2 ** 20;
 const maxSize = 256 * mebibyte;
 const countEvery = 4 * mebibyte;
-/** What a file or folder takes beside its content. */
+/** The size that each file or folder counts for, in addition to its content. */
 export const nodeSize = 256;
 
 export class DiskSpace {
@@ -17,7 +17,7 @@ export class DiskSpace {
     this.#roots = roots;
   }
 
-  /** Whether this many more characters fit. */
+  /** Records a write of `size` characters. Returns false if it is found to exceed the limit. */
   take(size: number): boolean {
     this.#uncounted += size;
     if (this.#uncounted < countEvery) return true;
@@ -27,7 +27,7 @@ export class DiskSpace {
   }
 }
 
-/** Folders that several machines share count once. What has not been read from the real disk does not count. */
+/** The total size of the trees. A shared folder counts once, and content that is not loaded yet does not count. */
 function sizeOfNodes(roots: Iterable<Node>): number {
   const nodes = new Set(roots);
   let size = 0;

@@ -1,5 +1,5 @@
-// The limit of what shells hold: their variables, and the arguments of their running functions. Counting all
-// of it takes time, so it is counted again only after enough new text has been produced.
+// Limits the memory that shells use for their variables and for the arguments of their running functions. Adding up the
+// sizes is slow, so it is repeated only after enough new text has been produced.
 
 import { LimitExceeded } from './errors.ts';
 import { sizeOfText, type Variables } from './variables.ts';
@@ -8,37 +8,40 @@ const mebibyte = 2 ** 20;
 const maxSize = 128 * mebibyte;
 const countEvery = 4 * mebibyte;
 
-interface Holder {
+interface VariableOwner {
   readonly variables: Variables;
 }
 
 export class ShellMemory {
-  /** How much text each running shell has produced. A subshell shares the rest of its variables with its parent. */
-  readonly #produced = new Map<Holder, number>();
-  #words = 0;
+  /**
+   * How much text each running shell has produced. A shell's variables count for at most this much, because a subshell
+   * shares the inherited values with its parent.
+   */
+  readonly #produced = new Map<VariableOwner, number>();
+  #argumentSize = 0;
   #uncounted = 0;
   #isTurnDue = false;
 
-  enter(shell: Holder): void {
+  enter(shell: VariableOwner): void {
     this.#produced.set(shell, 0);
   }
 
-  leave(shell: Holder): void {
+  leave(shell: VariableOwner): void {
     this.#produced.delete(shell);
   }
 
   /**
-   * Notes a text that a shell may keep.
+   * Records that a shell has produced a text, which it may store.
    * @throws LimitExceeded
    */
-  produce(shell: Holder, text: string): void {
+  produce(shell: VariableOwner, text: string): void {
     const before = this.#produced.get(shell);
     if (before !== undefined) this.#produced.set(shell, before + sizeOfText(text));
     this.#uncounted += sizeOfText(text);
     if (this.#uncounted < countEvery) return;
     this.#uncounted = 0;
     this.#isTurnDue = true;
-    let size = this.#words;
+    let size = this.#argumentSize;
     for (const [{ variables }, produced] of this.#produced) size += Math.min(variables.size, produced);
     checkSize(size);
   }
@@ -50,12 +53,12 @@ export class ShellMemory {
     return isDue;
   }
 
-  /** Counts words until the returned function is called. */
+  /** Counts the arguments of a function towards the limit, until the returned callback is called. */
   hold(words: readonly string[]): () => void {
     const size = words.reduce((sum, word) => sum + sizeOfText(word), 0);
-    this.#words += size;
+    this.#argumentSize += size;
     return () => {
-      this.#words -= size;
+      this.#argumentSize -= size;
     };
   }
 }

@@ -1,10 +1,11 @@
-// Follows a failure along with the exit status that it causes, to tell whether the script ever tests it. A status
-// passes from a command to its function, subshell, script or job, and is lost where one of them succeeds.
+// Tracks which failures a non-zero exit status stands for, to find out whether the script ever tests that status. A
+// status passes from a command to the enclosing function, subshell, script or job. If that succeeds instead, the
+// failure is dropped.
 
 export interface StatusCause {
   /** Set once the status has reached `if`, `while`, `until`, `&&`, `||`, `!`, `$?` or `PIPESTATUS`. */
   isTested: boolean;
-  /** `&&` alone does not test it, because that only skips the next command too. */
+  /** If set, an `&&` without a later `||` does not count as a test, because it only skips the next command. */
   needsHandler?: boolean;
   readonly onTested?: () => void;
 }
@@ -19,7 +20,7 @@ export interface Place {
 export class StatusCauses {
   readonly #causes: StatusCause[] = [];
 
-  /** Take it before a command runs, and pass it to `behind` afterwards. */
+  /** The current position in the list. Read it before a command runs, and pass it to `behind` afterwards. */
   get mark(): number {
     return this.#causes.length;
   }
@@ -28,12 +29,12 @@ export class StatusCauses {
     this.#causes.push(cause);
   }
 
-  /** The status of another process becomes that of the running command. */
+  /** Adds the failures of another process, whose status becomes the status of the running command. */
   adopt(other: StatusCauses): void {
     for (const cause of other.#causes) this.add(cause);
   }
 
-  /** The failures that the status of a command reports. If it has succeeded, those within it are lost. */
+  /** Returns the failures that were added since `mark`. If `status` is 0, drops them and returns none. */
   behind(mark: number, status: number): readonly StatusCause[] {
     if (mark >= this.#causes.length) return none;
     if (status === 0) this.#causes.length = mark;
@@ -43,7 +44,7 @@ export class StatusCauses {
 
 const none: readonly StatusCause[] = [];
 
-/** @param isHandled false for an `&&` that no `||` follows */
+/** Records that the script has tested the status of these failures. @param isHandled false for `&&` without `||` */
 export function markTested(causes: readonly StatusCause[], isHandled = true): void {
   for (const cause of causes) {
     if (cause.needsHandler && !isHandled) continue;

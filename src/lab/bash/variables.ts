@@ -9,7 +9,7 @@ export function sizeOfText(text: string): number {
   return text.length + 64;
 }
 
-/** An indexed array, or an associative one if `isTable` is true. */
+/** An indexed array, or an associative one if `isAssociative` is true. */
 export class ShellArray {
   readonly isAssociative: boolean;
   #items = new Map<string, string>();
@@ -20,8 +20,8 @@ export class ShellArray {
   #isSorted = true;
   #size = 0;
 
-  constructor(isTable: boolean, items: Iterable<readonly [string, string]> = []) {
-    this.isAssociative = isTable;
+  constructor(isAssociative: boolean, items: Iterable<readonly [string, string]> = []) {
+    this.isAssociative = isAssociative;
     for (const [key, value] of items) this.set(key, value);
   }
 
@@ -57,7 +57,7 @@ export class ShellArray {
     return this.#items.size;
   }
 
-  /** As `sizeOfText`. */
+  /** The approximate bytes of all keys and values, as `sizeOfText` counts them. */
   get size(): number {
     return this.#size;
   }
@@ -145,14 +145,14 @@ const maxLength = 64 * 2 ** 20;
 const maxReferences = 8;
 
 interface Scope {
-  /** A temporary scope has the assignments before a command. */
+  /** A temporary scope holds the assignments that precede a command, as in `A=1 command`. */
   readonly kind: 'global' | 'function' | 'temporary';
   readonly variables: Map<string, Variable>;
 }
 
 export class Variables {
   readonly #scopes: Scope[];
-  /** The variables from which each global variable is copied at its first use. */
+  /** Set by `borrow`: the parent's variables, from which each global variable is copied at its first use. */
   readonly #lender: Variables | undefined;
   /** The names that have been looked up in `#lender`. */
   readonly #fetched = new Set<string>();
@@ -235,8 +235,8 @@ export class Variables {
   }
 
   /**
-   * Returns a local variable of the current function, and creates it if necessary. It is exported if the one that it
-   * hides is, and takes the value of an assignment before the call.
+   * Returns a local variable of the current function, and creates it if necessary. A new variable is exported if the
+   * variable that it hides is exported. It starts without a value, except in a call such as `NAME=value f`.
    */
   local(name: string): Variable {
     const { value, exported = false } = this.own(name) ?? {};
@@ -285,7 +285,7 @@ export class Variables {
     return [...seen].sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  /** As `sizeOfText`, also of the variables that locals hide. */
+  /** The approximate bytes of all variables, including those that local variables hide. */
   get size(): number {
     let size = 0;
     for (const scope of this.#scopes) {
@@ -312,7 +312,7 @@ export class Variables {
   }
 
   /**
-   * Like `copy`, but its time does not grow with the global variables or with the arrays. These variables must not
+   * Like `copy`, but does not copy global variables and array items until they are needed. These variables must not
    * change while the copy is in use.
    */
   borrow(): Variables {
@@ -347,7 +347,7 @@ export function referenceOf(variable: Variable | undefined): string | undefined 
   return variable.value || undefined;
 }
 
-/** A string counts as an array of one item. */
+/** Returns a value as an array. A string becomes an array of one item. */
 export function itemsOf(value: Variable['value']): ShellArray {
   return value instanceof ShellArray ? value : ShellArray.list(value === undefined ? [] : [value]);
 }

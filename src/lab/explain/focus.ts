@@ -1,4 +1,5 @@
-// What a question is about, in terms of the swarm. The forecast and the list of faults follow it.
+// Resolves the subject of `lab explain`, such as `web.3`, to its tasks and machines. They decide which predicted
+// changes and which active faults the explanation mentions.
 
 import type { Task } from '../../simulation/model/objects.ts';
 import { managerOn, type RunRecord } from './record.ts';
@@ -8,15 +9,15 @@ import { findTask, isWantedTask } from './tasks/task.ts';
 export interface Focus {
   /** An `ended task` has a successor in its slot. */
   readonly kind: 'leader' | 'node' | 'service' | 'slot' | 'ended task' | 'container';
-  /** Of the node, service or task; the key of a standalone container. */
+  /** The name of the node, service or task, or the key of a standalone container. */
   readonly name: string;
-  /** Its tasks as they are now. */
+  /** The subject's tasks in their current state. */
   readonly tasks: readonly Task[];
-  /** The machines that it is on. For the leader, the managers that run. */
+  /** The machines that the subject is on. For the leader, all running managers. */
   readonly hosts: readonly string[];
 }
 
-/** Undefined if the name is none of these, as for a network or a request. */
+/** Resolves a subject. Returns undefined if it has none of the kinds of `Focus`, as for a network or a request. */
 export function focusOf(record: RunRecord, name: string): Focus | undefined {
   const { world } = record;
   const state = record.state();

@@ -1,4 +1,5 @@
-// Says what the machine of a failed task lacks, and which machines have it (observe/cause/lacks.ts).
+// Describes what the machine of a failed task lacks: a mounted path, credentials, an image or memory. It also says
+// which other machines have it. observe/cause/lacks.ts finds these facts.
 
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { formatBytes } from '../../simulation/model/encoding/size.ts';
@@ -7,7 +8,7 @@ import type { Lack } from '../observe/cause/lacks.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { list } from './phrases.ts';
 
-/** @param who the task, or its image */
+/** A clause that says what is missing. @param who how the clause refers to the task: by its name or by its image */
 export function lackClause(lack: Lack, { spec }: Task, who: string | Message): Message {
   const image = shortImage(spec.container.image);
   switch (lack.kind) {

@@ -1,4 +1,5 @@
-// The phases of an outage as text, for explanations and reports.
+// Formats the phases of an outage for explanations and reports. A phase is a period in which recovery waits for one
+// thing, such as an election or the restart delay.
 
 import { second } from '../../simulation/model/duration.ts';
 import { groupsOf } from '../base/groups.ts';
@@ -10,7 +11,7 @@ import { type Catalogue, english } from './catalogue/english.ts';
 /** A summary has this many phases, so that a report stays short. */
 const maxShown = 4;
 
-/** Rounded up, so that the text is a limit that the outage meets. */
+/** Formats a length of time. It is rounded up, so that an outage never exceeds the printed length. */
 export function secondsText(seconds: number): string {
   return seconds < 1 ? 'under 1s' : timeText(Math.ceil(seconds) * second);
 }
@@ -19,7 +20,7 @@ interface PrintedOutage {
   /** The lines add up to this length, rounded up. */
   readonly seconds: number;
   readonly phases: readonly Phase[];
-  /** The last phase has no end, so the time for which it was observed says nothing. */
+  /** Set if the last phase never ends. Its observed length then means nothing, and is not printed. */
   readonly isEndless?: boolean;
 }
 
@@ -29,13 +30,13 @@ export function phaseLines(
   catalogue: Catalogue = english,
 ): readonly string[] {
   if (seconds * second < shortOutage) return [];
-  // The outage of a quorum is one wait by its nature.
+  // If the only phase is an election or the lack of a quorum, a breakdown adds nothing.
   if (phases.every(({ kind }) => kind === 'election' || kind === 'no quorum') && phases.length === 1)
     return [];
   const last = isEndless ? phases.at(-1) : undefined;
   const ended = last ? phases.slice(0, -1) : phases;
   const shown = mainPhases(ended, last ? maxShown - 1 : maxShown);
-  // If nothing that is waited for would end the outage, the earlier waits do not explain it.
+  // Print nothing if no phase is worth naming, or if the outage never ends and its last phase has no specific kind.
   if (last ? last.kind === 'other' : shown.length === 0) return [];
   const total = last ? Math.round(sumOf(ended)) : Math.ceil(seconds);
   const lengths = shown.length === 0 ? [] : wholeSeconds(shown, sumOf(ended) - sumOf(shown), total);
@@ -61,7 +62,9 @@ function sumOf(phases: readonly Phase[]): number {
   return phases.reduce((sum, { seconds }) => sum + seconds, 0);
 }
 
-/** The longest phases. Repetitions, as in a rolling update, are added up at the place of the longest. */
+/**
+ * The `count` longest phases, in order. Repeated phases, as in a rolling update, are merged into the longest of them.
+ */
 function mainPhases(phases: readonly Phase[], count: number): readonly Phase[] {
   const named = phases.filter(({ kind, seconds }) => seconds >= 1 && kind !== 'other');
   return groupsOf(named, ({ kind, setting }) => `${kind} ${setting}`)
@@ -76,12 +79,13 @@ function mainPhases(phases: readonly Phase[], count: number): readonly Phase[] {
 }
 
 /**
- * Rounds the lengths of the phases, and then of the rest, so that they add up to `total`. The largest fractions are
- * rounded up. The rest is left out if the phases can absorb it, but a timer of 5 s does not become 6 s for that.
+ * Rounds the lengths of the phases, followed by `rest`, to whole seconds that add up to `total`. The largest fractions
+ * are rounded up. A rest below 1 s is omitted if rounding up the phases covers it. But a phase of exactly 5 s, such as
+ * a timer, does not become 6 s for that purpose.
  */
 function wholeSeconds(phases: readonly Phase[], rest: number, total: number): readonly number[] {
   const parts = [...phases.map(({ seconds }) => seconds), rest].map((exact, i) => {
-    // A timer of 5 s takes 4.9999 s between two readings.
+    // A timer of 5 s may be measured as 4.9999 s.
     const whole = Math.floor(exact + 0.01);
     return { whole, fraction: i === phases.length && whole === 0 ? 0.05 : exact - whole };
   });

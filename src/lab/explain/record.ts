@@ -1,5 +1,6 @@
-// The record of a run, with the queries that explanations ask of it. Explanations use only this record, so they are
-// the same whenever they are requested. It holds the replayed world, never the original.
+// The record of a run: its events and committed changes, collected in a replay, with the queries that `lab explain`
+// needs. Explanations read only this record and its replayed world, never the original world, so they do not depend on
+// when they are requested.
 
 import { type SwarmState, SwarmView } from '../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
@@ -21,7 +22,10 @@ export function isExternal({ cause }: Event): boolean {
   return cause === 0;
 }
 
-/** A record keeps every event, and an explanation replays the run several times. This many take about two seconds. */
+/**
+ * The maximum number of events in a run that a report explains. This many take about two seconds, because a record
+ * keeps every event, and an explanation replays the run several times.
+ */
 const maxEventsInReport = 50_000;
 
 /** What a report says in place of an explanation that would cost too much. Undefined for a shorter run. */
@@ -33,15 +37,15 @@ export function tooLongText({ handled }: ReplayableRun, subject: string): string
 /** How many past states a record keeps, as starting points for later questions about the past. */
 const maxPastWorlds = 8;
 
-/** The record that `RunRecord.kept` has returned last, by its run. It has one entry, because a record is large. */
+/** Caches the last result of `RunRecord.kept`, by its run. The map has only one entry, because a record is large. */
 let keptRecord = new WeakMap<ReplayableRun, RunRecord>();
 
 export class RunRecord extends Recording {
-  /** The original, for further replays. */
+  /** The original run, for further replays. */
   readonly run: ReplayableRun;
   #swarm: SwarmState | undefined;
   #foundings: readonly Event[] | undefined;
-  /** By the body of an input, for the first `#inputCount` inputs. */
+  /** The command line of each command or fault, by its body. Covers the first `#inputCount` entries of the journal. */
   readonly #senders = new Map<unknown, Sender | undefined>();
   #inputCount = 0;
   #edition: object = {};
@@ -59,8 +63,8 @@ export class RunRecord extends Recording {
   }
 
   /**
-   * Like `of`, but keeps the record, so that the next call for the same run replays only the events since this one.
-   * That call extends the record in place.
+   * Like `of`, but caches the record. The next call for the same run replays only the new events, and extends the
+   * cached record in place.
    */
   static kept(run: ReplayableRun): RunRecord {
     const earlier = keptRecord.get(run);
@@ -216,7 +220,7 @@ export class RunRecord extends Recording {
     return replayBefore(this.run, time);
   }
 
-  /** The end of the run, as the moment of a link. It can be later than the last event. */
+  /** The end of the run, as the time and event for `linkAt`. The time can be later than that of the last event. */
   get present(): Pick<Event, 'at' | 'seq'> {
     return { at: this.world.now, seq: this.last.seq };
   }
@@ -227,7 +231,9 @@ export class RunRecord extends Recording {
     return this.#swarm;
   }
 
-  /** The commands `docker swarm init` that were not refused, with or without `--force-new-cluster`, except in `otherFoundings`. */
+  /**
+   * The successful `docker swarm init` commands, with or without `--force-new-cluster`, except those of other swarms.
+   */
   get foundings(): readonly Event[] {
     this.#foundings ??= this.events.filter(
       ({ body, seq }) =>

@@ -1,4 +1,4 @@
-// Defines the terms of the course.
+// Answers `lab explain what is TERM` with a definition, and the lesson of swarmlab's course that introduces the term.
 
 import { type CourseTerm, courseTerms } from './catalogue/en/terms.ts';
 import { english } from './catalogue/english.ts';
@@ -70,7 +70,9 @@ const index: Readonly<Record<CourseTerm, readonly [lesson: number, ...aliases: s
 
 const terms = Object.keys(index).filter((key): key is CourseTerm => key in courseTerms);
 
-/** Accepts a term in either language, also as a plural or after "what is". `terms` lists them. */
+/**
+ * Defines an English or Chinese term, which may be a plural or follow "what is". The subject `terms` lists all terms.
+ */
 export function explainTerm(subject: string): Draft | undefined {
   if (subject === 'terms') return { subject, line: msg('allTerms'), chain: [] };
   const wanted = normalized(subject.replace(/^(?:what (?:is|are) (?:an? |the )?|什么是\s*)|[?？]$/gi, ''));

@@ -1,5 +1,6 @@
-// Writes a change of a service in the form that the user works in: a command, flags, settings, options of the
-// lab object, or keys of a stack file. Every form derives from the difference between the two specs.
+// Formats a suggested change to a service in the form that the user works in: a docker command, flags, `--set`
+// settings, options of the lab object, or keys of a stack file. Every form derives from the difference between the
+// specs before and after the change.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
@@ -60,9 +61,9 @@ export function updateCommand(spec: ServiceSpec, edit: SpecEdit): string {
   return ['docker service update', ...force, ...changes.map(updateFlag), spec.name].join(' ');
 }
 
-/** The same for changes to a stack file. Undefined if a change has no flag. */
+/** The `docker service update` command that is equivalent to changes to a stack file. Undefined if one has no flag. */
 export function updateLine(changes: readonly Change[], service: string): string | undefined {
-  // Docker creates a volume when it is first mounted.
+  // Skip the top-level `volumes`, because Docker creates a volume when it is first mounted.
   const words = changes.filter(({ at }) => at[0] !== 'volumes').map(updateFlag);
   if (words.includes(undefined)) return undefined;
   return `docker service update --detach ${words.join(' ')} ${quoted(service)}`;
@@ -77,7 +78,7 @@ function updateSuffix({ adds, removes }: Change): string {
 }
 
 /**
- * Expresses an edit as settings, such as `web.replicas=2`. The result includes the edit that these settings make.
+ * Expresses an edit as `--set` settings, such as `web.replicas=2`. Also returns the edit that those settings make.
  * @returns undefined if no settings give the same spec
  */
 export function settingsFor(
@@ -154,7 +155,10 @@ export function typedOptions(spec: ServiceSpec, edit: SpecEdit): string {
   );
 }
 
-/** `...` stands for the items that a list keeps, which the user may have written with variables. */
+/**
+ * Formats the new value of a setting. If items were only added to a list, `...` stands for the existing items, because
+ * the user may have written those with variables.
+ */
 function newValue(
   { before, after }: Pick<Difference, 'before' | 'after'>,
   write: (value: Content) => Fragment,

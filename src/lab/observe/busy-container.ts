@@ -1,4 +1,4 @@
-// Finds a command in a container that loops without ever waiting. The container's scheduler throttles it, so a client
+// Detects a command in a container that loops without ever waiting. The simulator throttles such a command, so a client
 // that waits for it would see nothing but virtual time passing slowly.
 
 import { isStandalone } from '../../simulation/agent/container.ts';
@@ -6,7 +6,7 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { minute } from '../../simulation/model/duration.ts';
 
 const checkInterval = minute;
-/** A throttled container takes about 900,000 steps in this many checks. */
+/** After this many checks in a row, a throttled container counts as busy. It has then run about 900,000 steps. */
 const fewestChecks = 30;
 
 export class BusyContainerWatch {
@@ -15,8 +15,8 @@ export class BusyContainerWatch {
   #checks = new Map<string, number>();
 
   /**
-   * The name of a standalone container, or one with an exec, that has been busy for long. Ask at least once a
-   * minute.
+   * Returns the name of a container that has been busy for `fewestChecks` checks, if it is standalone or runs a
+   * `docker exec`. Call it at least once per minute of virtual time.
    */
   find(swarm: Swarm): string | undefined {
     const { now } = swarm.world;

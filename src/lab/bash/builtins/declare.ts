@@ -37,7 +37,7 @@ export function* expandDeclared(shell: Shell, words: readonly WordNode[]): Fiber
   return args;
 }
 
-/** The same builtins, for arguments that are expanded as ordinary words. */
+/** Creates the builtin `name` for calls whose arguments were expanded as ordinary words, not as assignments. */
 export function declareBuiltin(name: string): (shell: Shell, args: readonly string[]) => Fiber<number> {
   return (shell, args) => declare(shell, name, args);
 }
@@ -61,7 +61,7 @@ export function* declare(shell: Shell, builtin: string, args: readonly Argument[
   return status;
 }
 
-/** `export` and `readonly` create no local variables. */
+/** Whether the builtin is `export` or `readonly`. Unlike the others, these create no local variables. */
 function onlyMarks({ builtin }: Declaration): boolean {
   return builtin === 'export' || builtin === 'readonly';
 }
@@ -88,7 +88,7 @@ function assignmentOf(operand: Argument): ExpandedAssignment | undefined {
   return start === undefined ? undefined : { name, append: plus === '+', value: operand.slice(start.length) };
 }
 
-/** @returns an error message if it fails */
+/** Declares one variable. Returns an error message on failure. */
 function* declareVariable(
   shell: Shell,
   declaration: Declaration,
@@ -110,7 +110,7 @@ function* declareVariable(
     const conversion = on.has('A') ? 'indexed to associative' : 'associative to indexed';
     if (!makeArray(variable, on.has('A'))) return `${builtin}: ${name}: cannot convert ${conversion} array`;
   }
-  mark(variable, declaration);
+  setAttributes(variable, declaration);
   if (assignment !== undefined)
     yield* assignTo(shell, yield* withQuotedArray(shell, assignment, variable), variable);
   // Set last, so that this command can still assign the value.
@@ -128,7 +128,7 @@ function variableOf({ variables, isInFunction }: Shell, declaration: Declaration
   return own.reference && !on.has('n') && !off.has('n') ? variables.findOrCreate(name) : own;
 }
 
-/** @returns false if it is an array of the other kind */
+/** Converts a variable to an array. Returns false if it is already an array of the other kind. */
 function makeArray(variable: Variable, isAssociative: boolean): boolean {
   const { value } = variable;
   if (value instanceof ShellArray) return value.isAssociative === isAssociative;
@@ -137,7 +137,7 @@ function makeArray(variable: Variable, isAssociative: boolean): boolean {
   return true;
 }
 
-/** For an array, bash parses and expands a string such as `'(a b)'`. */
+/** If a string such as `'(a b)'` is assigned to an array, parses and expands it into items, as bash does. */
 function* withQuotedArray(
   shell: Shell,
   assignment: ExpandedAssignment,
@@ -150,7 +150,7 @@ function* withQuotedArray(
   return words === undefined ? assignment : { ...assignment, value: yield* expandElements(shell, words) };
 }
 
-function mark(variable: Variable, { on, off }: Declaration): void {
+function setAttributes(variable: Variable, { on, off }: Declaration): void {
   if (on.has('x') || off.has('x')) variable.exported = !off.has('x');
   if (on.has('i') || off.has('i')) variable.integer = !off.has('i');
   if (on.has('n') || off.has('n')) variable.reference = !off.has('n');

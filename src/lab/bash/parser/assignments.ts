@@ -1,4 +1,4 @@
-// Converts assignments, also those that are arguments of `declare` and its like.
+// Converts assignments from the tree of the `unbash` parser to that of tree.ts, including arguments of `declare`.
 
 import type * as Unbash from 'unbash';
 import { withBraces } from './braces.ts';

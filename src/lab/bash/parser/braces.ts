@@ -4,7 +4,7 @@ import { addPart, literalPart, wordOf } from './parts.ts';
 import { withLeadingTilde } from './tildes.ts';
 import type { Part, Range, WordNode } from './tree.ts';
 
-/** What follows an opening brace: the alternatives that a comma has ended, and the current one. */
+/** The text after an opening brace: the alternatives that a comma has ended, and the current alternative. */
 interface Group {
   readonly ended: Part[][];
   readonly current: Part[];
@@ -31,7 +31,10 @@ export function withBraces(word: WordNode): WordNode {
   return { ...word, parts };
 }
 
-/** Bash reads on until it has seen a comma or a range, so `{a}b,c}` is `a}b` and `c`. A leading `{}` is text. */
+/**
+ * Whether a `}` closes the outermost group. It does so only after a comma or a range, so `{a}b,c}` expands to `a}b` and
+ * `c`. As an exception, it closes a leading `{}`, which stays literal text.
+ */
 function endsOutermost({ ended, current }: Group, before: readonly Part[]): boolean {
   return ended.length > 0 || rangeOf(current) !== undefined || before.length + current.length === 0;
 }
@@ -67,8 +70,8 @@ function rangeOf([part, ...more]: readonly Part[]): Range | undefined {
 }
 
 /**
- * One result of a brace expansion. Bash parses it afterwards, so `$v{a,b}` reads `$va` and `$vb`, and `{~,.}`
- * has a tilde.
+ * Builds a word from one result of a brace expansion. Bash finds variables and tildes only after that expansion, so
+ * `$v{a,b}` reads `$va` and `$vb`, and the tilde of `{~,.}` is expanded.
  */
 export function rejoined(given: readonly Part[]): WordNode {
   const parts: Part[] = [];

@@ -1,4 +1,4 @@
-// Converts scripts and commands.
+// Converts scripts and commands from the tree of the `unbash` parser to that of tree.ts.
 
 import type * as Unbash from 'unbash';
 import { parse } from 'unbash';
@@ -21,12 +21,12 @@ import type {
 } from './tree.ts';
 import { toArgument, toWord } from './words.ts';
 
-/** The parser continues after an error. Only the lines before the first one are kept. */
+/** Converts a script. The parser continues after a syntax error, but only the lines before the first error are kept. */
 export function toScript({ commands, errors = [] }: Unbash.ParsedScript, source: Source): ScriptNode {
   const [first] = errors.toSorted((a, b) => a.pos - b.pos);
   const statements: StatementNode[] = [];
   try {
-    // The last statement that starts before an error may be what the parser has made of it.
+    // The last statement that starts before the error may contain the error, so it is kept only if it is complete.
     const lastStarted = commands.findLastIndex(({ pos }) => first === undefined || pos <= first.pos);
     for (const [i, command] of commands.slice(0, lastStarted + 1).entries()) {
       if (first === undefined || i < lastStarted || isCompleteBefore(command, first, source))
@@ -101,7 +101,7 @@ function toCommand(node: Unbash.CommandNode, source: Source): CommandNode {
         redirections: [],
       };
     case 'Coproc':
-      // The builtin of this name reports that it is not simulated.
+      // The builtin `coproc` reports that coprocesses are not simulated.
       return {
         type: 'SimpleCommand',
         assignments: [],
@@ -204,7 +204,9 @@ function toCondition(node: Unbash.TestExpression, source: Source): Condition {
   }
 }
 
-/** The parser takes the `!(...)` of `[[ !(-f x) ]]` for a pattern, which bash does only with `extglob`. */
+/**
+ * Parses `[[ !(-f x) ]]` again as a negation. The parser reads a pattern there, but bash does so only with `extglob`.
+ */
 function toNegatedGroup({ text, pos }: Unbash.Word, source: Source): Condition {
   const spaced = new Source(`[[ ! ${text.slice(1)} ]]`, source.lineAt(pos));
   const { commands, errors } = parse(spaced.text);

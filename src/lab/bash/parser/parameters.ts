@@ -1,4 +1,4 @@
-// Converts `${...}`.
+// Converts `${...}` from the tree of the `unbash` parser to that of tree.ts.
 
 import type * as Unbash from 'unbash';
 import { arithmetic, joined, literal, literalPart, wordOf } from './parts.ts';

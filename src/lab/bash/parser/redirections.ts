@@ -1,4 +1,4 @@
-// Converts redirections and here-documents.
+// Converts redirections and here-documents from the tree of the `unbash` parser to that of tree.ts.
 
 import type * as Unbash from 'unbash';
 import { parse } from 'unbash';
@@ -37,7 +37,7 @@ function toTarget(node: Unbash.Redirection, source: Source): Redirection['target
  */
 export function parseExpandableText(text: string): WordNode {
   if (!/[$`\\]/.test(text)) return literal(text);
-  // The delimiter is a noncharacter of Unicode, so the document ends with the text.
+  // Parse the text as a here-document. Its delimiter is a Unicode noncharacter, so no line of the text ends it early.
   const source = new Source(`<<\ufdd0\n${text}`, 0);
   const command = parse(source.text).commands[0]?.command;
   const [document] = command?.type === 'Command' ? command.redirects : [];

@@ -1,4 +1,4 @@
-// The text of a script: turns positions into lines, and the parser's errors into those of bash.
+// Holds the text of a script. Converts positions to line numbers, and the errors of the `unbash` parser to bash's.
 
 import type { ParseError } from 'unbash';
 import { ShellSyntaxError } from '../errors.ts';
@@ -11,13 +11,13 @@ export class Source {
   #line: number;
   #countedTo = 0;
 
-  /** @param firstLine 0 if its lines have no numbers */
+  /** @param firstLine the number of the text's first line, or 0 if its lines are not numbered */
   constructor(text: string, firstLine: number) {
     this.text = text;
     this.#line = firstLine;
   }
 
-  /** It counts from the position before, so it is quick for positions in order. */
+  /** The line number of a position. Counting starts at the previous position, so calls in text order are fast. */
   lineAt(position: number): number {
     if (this.#line === 0) return 0;
     const breaks = this.text.substring(this.#countedTo, position).split('\n').length - 1;

@@ -1,4 +1,5 @@
-// Converts words. Patterns and braces become literal text, and each backslash that quotes becomes a part of its own.
+// Converts words from the tree of the `unbash` parser to that of tree.ts. Patterns and braces become literal text, and
+// each character that a backslash escapes becomes a separate part.
 
 import type * as Unbash from 'unbash';
 import { decodeAnsiC } from '../quote.ts';
@@ -11,7 +12,9 @@ import { Source } from './source.ts';
 import { withTildes, withTildesInValue } from './tildes.ts';
 import type { Part, ScriptNode, WordNode } from './tree.ts';
 
-/** Where a text stands. An `operand` is the `y` of `"${x:-y}"`, and a `document` the body of a here-document. */
+/**
+ * The quoting context of a text. `operand` is the `y` of `"${x:-y}"`, and `document` is the body of a here-document.
+ */
 export type Quoting = 'unquoted' | 'double' | 'operand' | 'document';
 
 const escapes: Readonly<Record<Quoting, RegExp>> = {
@@ -101,12 +104,15 @@ function toPart(node: Unbash.WordPart, source: Source, quoting: Quoting): Part |
   }
 }
 
-/** Bash finds a syntax error between backticks only when it runs them. */
+/**
+ * Converts the script of a substitution, and throws its syntax error. For backticks, the error stays in the result
+ * instead, because bash reports it only when it runs them.
+ */
 function toBody(
   { script, text, pos }: Unbash.CommandExpansionPart | Unbash.ProcessSubstitutionPart,
   source: Source,
 ): ScriptNode {
-  // In a here-document, the parser accepts one that is never closed.
+  // In a here-document, the parser accepts a substitution that is never closed.
   if (script === undefined || !/[)`]$/.test(text)) throw source.unexpected(pos);
   const body = toScript(
     script,

@@ -1,4 +1,5 @@
-// Says what happens next to the subject of an explanation. It has happened in a copy of the world.
+// Adds a forecast to an explanation: what will happen to its subject without further commands. The forecast comes from
+// running a copy of the world ahead (look-ahead.ts).
 
 import { minute } from '../../../simulation/model/duration.ts';
 import { isJob } from '../../../simulation/model/job.ts';
@@ -48,7 +49,7 @@ function concerns(record: RunRecord, focus: Focus): (milestone: Milestone) => bo
   };
 }
 
-/** The first two changes, and the last. */
+/** Describes up to three changes. Of more, describes the first two, and then the last or that more changes follow. */
 function changeSentences(
   { world }: RunRecord,
   future: Future,
@@ -60,7 +61,10 @@ function changeSentences(
   return [...all.slice(0, 2), ...(hasSettled ? all.slice(-1) : [msg('keepsChanging')])];
 }
 
-/** How many tasks of a service run at the end. In a crash loop, that number would hold only for a moment. */
+/**
+ * Says how many tasks of a service run at the end of the forecast. In a crash loop that number would hold only for a
+ * moment, so the sentence then says how many tasks keep restarting. Empty for jobs and other subjects.
+ */
 function outcomeSentences(
   record: RunRecord,
   { world }: Future,

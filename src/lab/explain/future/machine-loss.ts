@@ -1,4 +1,5 @@
-// Simulates the loss of a machine with data in a copy of the world, for the judge of a change (harm.ts).
+// Crashes a machine that holds a service's data, in a copy of the world, to see whether a task then moves to a machine
+// without that data. harm.ts uses the result to decide whether a proposed fix puts data at risk.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { DataObserver, type DataUse, keyOf } from '../../observe/data/observer.ts';
@@ -7,15 +8,19 @@ import { runAhead } from './look-ahead.ts';
 import { longestTrial } from './standing.ts';
 
 /**
- * Where Swarm places a task of a service after the loss of a machine, if that is a machine without its data.
- * Undefined if it places none there. Without a leader after the loss, the task had moved before it.
+ * Crashes the machine `lost`, and returns a machine without the data (`to`) that then gets a task of the service, or
+ * undefined if there is none. `starts` says whether the task has started there. If `hasLeader` is false, no leader was
+ * left to move the task, so it had moved before the crash.
  */
 export type LossTrial = (
   use: DataUse,
   lost: string,
 ) => { readonly to: string; readonly starts: boolean; readonly hasLeader: boolean } | undefined;
 
-/** Returns undefined without a leader, as nothing would be placed. @param repaired a settled world without faults */
+/**
+ * Creates a `LossTrial` for a swarm. Returns undefined if it has no leader, because no task would be placed.
+ * @param repaired a settled swarm without faults
+ */
 export function lossTrialIn(repaired: Swarm): LossTrial | undefined {
   if (repaired.leader() === undefined) return undefined;
   const copies = new Map<string, { readonly swarm: Swarm; readonly data: DataObserver }>();

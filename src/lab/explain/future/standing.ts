@@ -1,4 +1,4 @@
-// Measures how well a service runs at the end of a copy of the world.
+// Measures how well a service runs in a copy of the world that has been run ahead, for example to try a fix.
 //
 // A task in a crash loop also runs for a while. A container therefore counts only once it has outlived the failed
 // containers of its image. For example, if they exited after four minutes, it counts from its fifth minute on.
@@ -36,7 +36,7 @@ import { type RunRecord, stateOf } from '../record.ts';
 
 /** How far a copy runs ahead at most, while a service is still settling. */
 export const longestTrial = 10 * minute;
-/** A container that fails later than this is not in a crash loop that a trial could show. */
+/** Longer lifetimes of failed containers are ignored, because the copy does not run long enough to outlive them. */
 const longestLifetime = longestTrial - 2 * minute;
 /** By how much a container must outlive the failed ones, whose lifetimes vary. */
 const lifetimeMargin = minute / 2;
@@ -45,13 +45,13 @@ export interface Standing extends ServiceScope {
   readonly wanted: number;
   /** The number of slots whose task serves and is out of any crash loop, or has done its work. */
   readonly serving: number;
-  /** The number of slots whose task has ended in the copy, and whose replacement does not serve for good either. */
+  /** The number of slots whose task has ended in the copy, and whose replacement does not count as `serving` either. */
   readonly looping: number;
-  /** The number of its containers that run, even if their tasks have ended. */
+  /** The number of the service's running containers, including those whose tasks have ended. */
   readonly containers: number;
   /** The number of tasks that wait for a node or an address. */
   readonly unplaced: number;
-  /** A container that still runs on a node that is down, although its task has been given up. */
+  /** A task that the managers have given up, but whose container still runs on a node that is down. */
   readonly leftover: Task | undefined;
   /** For a global service, the machines that it has lost. The swarm wants no task there, but the user does. */
   readonly lostHosts: readonly string[];
@@ -60,8 +60,8 @@ export interface Standing extends ServiceScope {
 }
 
 /**
- * Undefined if no manager of the copy knows the service.
- * @param record the run before the copy. Without it, every task of the copy counts as new
+ * Measures a service in the copy `world`. Returns undefined if no manager there knows the service.
+ * @param record the run before the copy was made. Without it, every task of the copy counts as new
  */
 export function standingOf(
   record: RunRecord | undefined,
@@ -80,7 +80,8 @@ export function standingOf(
   const isJob = service.jobStatus !== undefined;
   const failed = tasks.filter(hasEndedByItself).flatMap((task) => {
     const container = containerOf(scope, task);
-    // A fault may have killed a container, unless it has ended in the copy of a recorded run.
+    // Count the container if its program has crashed, or if it started after the recorded run, when no more faults are
+    // injected. Any other container may have been killed by a fault.
     const isOwnEnd = container && ((record !== undefined && isNew(task)) || hasCrashed(container));
     return isOwnEnd && container.startedAt > 0 ? container : [];
   });
@@ -147,7 +148,10 @@ function isComplete({ status }: Task): boolean {
   return status.state === TaskState.Complete;
 }
 
-/** @param failed the failed containers of the task's service */
+/**
+ * Whether a task's container is healthy, has finished starting, and has outlived the failures known for its image.
+ * @param failed the failed containers of the task's service
+ */
 function servesForGood(scope: ServiceScope, task: Task, failed: readonly Container[]): boolean {
   const { world } = scope.swarm;
   const [machine, container] = [machineOf(scope, task), containerOf(scope, task)];
@@ -156,7 +160,7 @@ function servesForGood(scope: ServiceScope, task: Task, failed: readonly Contain
   const { run, health } = container.behaviour;
   const lifetimes = [
     ...failed.flatMap((each) => (each.imageId === container.imageId ? each.finishedAt - each.startedAt : [])),
-    // An image that has never run may be known to fail.
+    // The image's simulated behaviour may say when it fails, even if no container has failed yet.
     run && 'after' in run ? run.after : undefined,
     health && 'until' in health ? health.until : undefined,
   ];

@@ -9,13 +9,13 @@ import type { Request } from './recorded-requests.ts';
 
 export interface BrokenHop {
   readonly hop: Hop;
-  /** A clause. */
+  /** Why the hop has failed, as a clause of a sentence. */
   readonly reason: Message;
   readonly link: ChainLink;
   readonly rule?: CitedRule;
 }
 
-/** Undefined if the first service itself has failed the request. */
+/** Finds the hop at which a request has failed. Undefined if the failure is in the first service itself. */
 export function brokenHopOf(record: RunRecord, { ended }: Request): BrokenHop | undefined {
   const { note: end } = ended;
   if (end.kind !== 'request.ended') return undefined;

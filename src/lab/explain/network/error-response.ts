@@ -11,8 +11,9 @@ import type { RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';
 
 /**
- * Undefined if the image of the responder fails no requests, or if the error may be that of a dependency.
- * @param outcome the start of the line
+ * Returns the explanation. Undefined if the responder's image fails no requests, or if the error may come from a
+ * service that the responder depends on.
+ * @param outcome the start of the summary line, which says how the request ended
  */
 export function explainErrorResponse(
   record: RunRecord,

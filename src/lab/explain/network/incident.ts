@@ -1,5 +1,5 @@
-// A failed request, seen from its own time and from the present. Nothing that came later can be its cause, so it is
-// diagnosed in the past. The present says whether that cause lasts, and what helps.
+// Diagnoses a failed request. The cause is looked for in the run up to the request, because nothing later can have
+// caused it. The current state shows whether that cause is still in effect, and what would fix it.
 
 import { pause } from '../../../simulation/agent/lifecycle.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -17,7 +17,7 @@ import type { Request } from './recorded-requests.ts';
 const trials = 8;
 
 interface NetworkFinding extends Pick<Draft, 'chain' | 'rule' | 'next' | 'youCan'> {
-  /** A clause. */
+  /** The fault, as a clause of a sentence. */
   readonly text: Message;
 }
 
@@ -41,7 +41,9 @@ export class Incident {
     return failed === 0 && errors === 0 && reached.size > 0 ? 'succeeds' : 'fails';
   }
 
-  /** The firewall or MTU that lost the request, with advice for the part of it that is still in effect. */
+  /**
+   * Finds the firewall or MTU fault that dropped the request, with advice for any part of it that is still in effect.
+   */
   networkFault(): NetworkFinding | undefined {
     const { record, past, request } = this;
     const isLookup = request.ending.kind === 'unknown';
@@ -67,7 +69,10 @@ export class Incident {
     return troubleIn(this.past, service);
   }
 
-  /** A service's trouble with the advice of the present; undefined if it is over, or has other causes now. */
+  /**
+   * Returns a result of `troubleOf` with the advice that applies now. Undefined if the service has recovered, or if its
+   * problem has other causes now.
+   */
   lasting({ id }: Service, trouble: Draft): Draft | undefined {
     if (this.past === this.record) return trouble;
     const service = this.record.state()?.get('service', id);
@@ -82,7 +87,7 @@ export class Incident {
     return { ...cause, ...(youCan && { youCan }) };
   }
 
-  /** Whether a service is still defined as it was. */
+  /** Whether a service has the same spec now as when the request ended. */
   hasSameSpec(serviceId: string): boolean {
     const specIn = (record: RunRecord) => record.state()?.get('service', serviceId)?.spec;
     return equalData(specIn(this.past), specIn(this.record));
@@ -96,7 +101,10 @@ export class Incident {
       : containerOf(world, host, target.taskId)?.phase === 'running';
   }
 
-  /** The past, in which the request can be sent again. A container that has ended since is paused, so that it stays. */
+  /**
+   * The world at the end of the request, for sending the request again. If the client container has ended since, it is
+   * paused in that world, so that it does not end during the test.
+   */
   #worldWithClient(): SwarmWorld {
     const { host, target, ended } = this.request;
     if (target.kind === 'port' || this.#hasClient()) return this.past.world;
@@ -108,7 +116,7 @@ export class Incident {
 }
 
 function troubleIn(record: RunRecord, service: Service): Draft | undefined {
-  // That no manager knows a service does not make a request fail.
+  // The explanation would say that no manager knows the service, but that does not make a request fail.
   if (record.state()?.get('service', service.id) === undefined) return undefined;
   const draft = explainService(record, service);
   return draft.isWell ? undefined : draft;

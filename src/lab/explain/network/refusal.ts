@@ -16,8 +16,8 @@ import type { Request } from './recorded-requests.ts';
 type Refusal = Extract<Note['note'], { readonly kind: 'container.refused' }>;
 
 /**
- * Undefined if no container has refused the request.
- * @param outcome the start of the line
+ * Explains why a container has refused a request. Returns undefined if no container has.
+ * @param outcome the start of the summary line, which says how the request ended
  */
 export function explainRefusal(
   record: RunRecord,
@@ -43,7 +43,7 @@ export function explainRefusal(
   const name = record.taskNameOf(note.container);
   const known = note.closed && refusalText(record.imageOf(note.container), note.closed);
   const reason = known?.clause ?? msg('notListening', name, note.reason);
-  // The managers may not have known of the stop yet.
+  // Find the cause of a stop by replaying the run, because the managers may not have recorded the stop yet.
   const past = note.reason === 'stopped' ? pastCausesOf(record, request) : undefined;
   return {
     line: fitLine(msg('because', outcome, reason), msg('sentence', reason)),
@@ -54,7 +54,10 @@ export function explainRefusal(
   };
 }
 
-/** Undefined unless the port is in host mode, and the service had tasks, but none on that node. */
+/**
+ * Explains a request to a host-mode port on a node without a task of the service, while other nodes had tasks. Returns
+ * undefined for any other request.
+ */
 export function explainHostMode(
   record: RunRecord,
   { ended, ending, target }: Request,

@@ -1,5 +1,6 @@
-// Explains the harm of the race `leaked-dispatcher` (R-R246): a healthy node that is marked down, and a lost one that
-// stays ready.
+// Explains the effects of the race `leaked-dispatcher` (R-R246). A leader that is deposed within milliseconds leaves
+// its dispatcher running. If that manager leads again, the old ("leaked") heartbeat timers mark healthy nodes down, and
+// a node that was lost before the election stays ready.
 
 import type { Node, Service } from '../../../simulation/model/objects.ts';
 import { shouldRun } from '../../observe/converged.ts';
@@ -11,7 +12,10 @@ import { causesOf } from '../origins/causes.ts';
 import { leakLinks, leakRule } from '../origins/leak.ts';
 import type { Change, RunRecord } from '../record.ts';
 
-/** @param stateChange the last change of the node's state */
+/**
+ * Explains a node that the race has marked down or kept ready. Returns undefined for any other node.
+ * @param stateChange the last change of the node's state
+ */
 export function explainLeak(
   record: RunRecord,
   host: string,
@@ -28,7 +32,9 @@ export function explainLeak(
   return { subject: host, line, chain: chainOf(leakLinks(record, leader)), rule: leakRule };
 }
 
-/** Adds the race to the explanation of a service whose task it has replaced, or keeps on a lost node. */
+/**
+ * Adds the race to a service's explanation, if the race has caused a task to be replaced, or to stay on a lost node.
+ */
 export function withLeak(record: RunRecord, service: Service, draft: Draft): Draft {
   const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(shouldRun);
   const leaked = record.changesOf('node').filter((change) => isByLeakedTimer(record, change));
@@ -61,7 +67,7 @@ function isByLeakedTimer(record: RunRecord, { event, seq }: Change<'node'>): boo
   return body?.kind === 'manager.reactor' && body.timer.kind === 'expire' && body.timer.isLeaked === true;
 }
 
-/** The leader, if the node is lost and its dispatcher will never notice. */
+/** Returns the leader if the node is lost and the leader's dispatcher will never notice that; otherwise undefined. */
 function overlookingLeader(record: RunRecord, nodeId: string): string | undefined {
   const [leader, manager] = record.leader() ?? [];
   const dispatcher = manager?.leadership?.reactors?.dispatcher;

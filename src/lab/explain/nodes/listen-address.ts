@@ -1,4 +1,5 @@
-// Explains what a manager's listen address has caused: it cannot open its socket, or others dial past it (R-R211).
+// Explains failures that a manager's `--listen-addr` has caused: the manager cannot open its socket, or other nodes
+// connect to an address at which it does not listen (R-R211).
 
 import {
   hasFailedToListen,
@@ -13,7 +14,7 @@ import { listenFailureOrigins, listenOrigin } from '../origins/listen-origins.ts
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 
-/** Returns undefined unless the machine's swarm node has stopped because its manager cannot listen. */
+/** Explains a swarm node that has stopped because its manager cannot listen. Returns undefined for any other node. */
 export function explainListenFailure(record: RunRecord, host: string, nodeId: string): Draft | undefined {
   const memory = record.swarm.memoryOf(host);
   if (memory?.failure === undefined || !hasFailedToListen(memory)) return undefined;
@@ -29,7 +30,7 @@ export function explainListenFailure(record: RunRecord, host: string, nodeId: st
   };
 }
 
-/** Why a connection to a port of a manager is refused; empty if it is not, or if the machine runs no manager. */
+/** Explains that the manager on `host` does not listen at `port`. Empty if it does, or if no manager runs there. */
 export function missedSocketLinks(record: RunRecord, host: string, port: number): readonly ChainLink[] {
   const memory = record.world.hasHost(host) ? record.swarm.memoryOf(host) : undefined;
   if (memory?.manager === undefined || listensAt(record.world.addresses, host, memory.identity, port))

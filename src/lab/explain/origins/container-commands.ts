@@ -1,4 +1,4 @@
-// What the commands and health checks of containers contribute to an explanation.
+// Builds the sentences of an explanation that are about the command or the health check command of a container.
 
 import { quoted } from '../../base/shell-words.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -8,7 +8,7 @@ import type { RunRecord } from '../record.ts';
 /** Longer commands are cut. */
 const maxCommandLength = 80;
 
-/** How a command has decided the fate of its container during an event; undefined if it has not. */
+/** Describes the container's command or health check that ended in event `seq`; undefined if none ended there. */
 export function commandOutcome(record: RunRecord, seq: number): Message | undefined {
   const note = record.notes.find(
     (each) => each.seq === seq && each.note.kind === 'container.command-ended',
@@ -27,7 +27,7 @@ export function commandOutcome(record: RunRecord, seq: number): Message | undefi
     : msg('healthCommandFails', task, shown, exitCode);
 }
 
-/** Adds which commands of a service or task the simulation has not run. */
+/** Adds a sentence to an explanation if a command or health check of its subject was not simulated. */
 export function withUnsimulatedCommands(record: RunRecord, draft: Draft): Draft {
   const { subject, next } = draft;
   const found = new Map<string, Message>();

@@ -36,8 +36,8 @@ export function lastDisruption(
 }
 
 /**
- * Whether an earlier cut of `host` that is still in force includes all its links in this one. For example, isolating
- * manager1 also separates it from worker1, which changes nothing for a worker1 that is already isolated.
+ * Whether an earlier, larger cut that is still in force has already cut all links of `host` that `cut` does. For
+ * example, isolating manager1 also separates it from worker1, which changes nothing if worker1 is already isolated.
  */
 function repeatsCut(
   record: RunRecord,
@@ -161,7 +161,7 @@ function disruptionName(
 ): Message | undefined {
   if (event.kind === 'command') {
     if (event.to !== host) return undefined;
-    // A daemon is silent long before its containers have stopped.
+    // The stop command counts, not the daemon's exit, because the daemon falls silent long before its containers stop.
     if (event.body.kind === 'node.stop-daemon') return msg('theStop');
     return event.body.kind === 'node.leave' ? msg('theLeave') : undefined;
   }
@@ -191,7 +191,9 @@ function disruptionName(
   }
 }
 
-/** Whether a cut matters to the swarm's view of `host`. That another worker is cut off from it does not. */
+/**
+ * Whether a cut affects the managers' view of `host`. A cut that only separates another worker from `host` does not.
+ */
 function cutsOff(record: RunRecord, { body, seq }: Event, host: string): boolean {
   const links = linksOf(body, host);
   if (links.length === 0) return false;

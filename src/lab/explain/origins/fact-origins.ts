@@ -1,6 +1,7 @@
-// Finds the origin of a fact (observe/cause/facts.ts): the command or fault that last made it true. The origins of
-// a cause's facts are the roots of its explanation. The chain of events alone leads to the last trigger, which is
-// often harmless: a `--force` only shows that a label was removed an hour before.
+// Finds the origin of a fact, such as "worker1 is drained" (observe/cause/facts.ts): the command or fault that last
+// made it true. An explanation starts from the origins of the facts behind a problem. Following the events backwards
+// would find only the last trigger, which is often harmless: for example, a `--force` update that merely reveals that a
+// label was removed an hour before.
 
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { defaultClusterSpec } from '../../../simulation/model/defaults.ts';
@@ -32,7 +33,7 @@ interface Origin {
   readonly link: ChainLink;
   /** Says which setting has changed, if the command does not show that. */
   readonly detail?: ChainLink;
-  /** The service was created like this. That is named only if no fact has a later origin. */
+  /** Set if the service has had the setting since its creation. Such an origin is shown only if there is no other. */
   readonly isInitial?: boolean;
 }
 
@@ -46,7 +47,7 @@ export function withOrigins(record: RunRecord, draft: Draft, facts: readonly Fac
   const rest = draft.chain.filter(
     (link, i, all) => !isTrigger(link) && !(link.actor === 'control API' && isTrigger(all[i - 1])),
   );
-  // The chain may have a sentence of its own for an origin.
+  // If the chain already has a link for an origin, keep that link's sentence.
   const roots = origins.flatMap(({ link, detail }) => [
     rest.find((each) => isUserCause(each) && each.event === link.event) ?? link,
     ...(detail ? [detail] : []),
@@ -54,7 +55,7 @@ export function withOrigins(record: RunRecord, draft: Draft, facts: readonly Fac
   return { ...draft, chain: chainOf(rest, roots) };
 }
 
-/** The links of the origins that are not the creation of a service. */
+/** The links that describe the origins of the facts, except for settings that a service was created with. */
 export function originsOf(record: RunRecord, facts: readonly Fact[]): readonly ChainLink[] {
   return chosenOrigins(record, facts).flatMap(({ link, detail, isInitial }) =>
     isInitial ? [] : [link, ...(detail ? [detail] : [])],
@@ -72,7 +73,7 @@ function chosenOrigins(record: RunRecord, facts: readonly Fact[]): readonly Orig
   return [...moments.map(([first]) => first), ...moments.flatMap((each) => each.slice(1))].slice(0, maxRoots);
 }
 
-/** Each fact costs a pass over the record, and a large service has one for each of its slots. */
+/** How many facts are traced. Each costs a pass over the record, and a large service has a fact for each slot. */
 const maxFacts = 60;
 
 function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
@@ -183,7 +184,8 @@ function endOrigins(record: RunRecord, task: Task): readonly Origin[] {
   );
   const ended = endOf(id);
   if (started.some((each) => each.id === id) || !hasEndedByItself(task)) return changeOrigins(record, ended);
-  // The task could not start. If its spec has run before, it matters why that task ended. Otherwise the spec does.
+  // The task could not start. If an earlier task of its slot ran with the same spec, the origin is whatever ended that
+  // task. Otherwise it is the change that set the spec.
   const earlier = started.findLast(
     (each) => each.meta.createdAt < task.meta.createdAt && equalData(each.spec, spec),
   );
@@ -208,7 +210,10 @@ function settingChange(
   );
 }
 
-/** A deploy, a rollback or an API client changes a setting without naming it. */
+/**
+ * Returns a link with the old and the new value of a setting, if the command line does not name the setting. That is
+ * the case for a deploy, a rollback or an API client.
+ */
 function settingDetail(
   record: RunRecord,
   { key }: SettingFact,
@@ -251,9 +256,9 @@ function registryFault(
   return isOver ? undefined : outage;
 }
 
-/** For each machine that has met the constraints and does so no longer, the change that ended that. Newest first. */
+/** For each machine that no longer meets the constraints, the change after which it stopped doing so. Newest first. */
 function excludingChanges(record: RunRecord, constraints: readonly string[]): readonly Change[] {
-  // A command sets the role in the spec. The node's own role follows later, for a reason that no command shows.
+  // Use the role in the spec, which a command sets. The actual role changes later, and cannot be traced to a command.
   const meets = (node: Node): boolean =>
     node.description !== undefined && meetsConstraints(constraints, { ...node, role: node.spec.role });
   const byHost = new Map<string, Change>();
@@ -265,7 +270,7 @@ function excludingChanges(record: RunRecord, constraints: readonly string[]): re
   return [...byHost.values()].reverse();
 }
 
-/** The last promotion, demotion or join of a manager, if the votes would be a quorum without it. */
+/** The last promotion, demotion or join of a manager, if the quorum is lost and would hold without that change. */
 function decisiveMemberChange(
   record: RunRecord,
   { members, votes }: Extract<Fact, { readonly kind: 'members' }>,

@@ -1,4 +1,5 @@
-// The origin of what a leaked dispatcher does (R-R246).
+// Traces the race `leaked-dispatcher` (R-R246) to its origin. In that race, a leader that is deposed within
+// milliseconds leaves its dispatcher running, which misjudges nodes if the same manager leads again.
 
 import { percentOf, races } from '../../../simulation/model/races.ts';
 import { msg } from '../catalogue/message.ts';
@@ -11,7 +12,10 @@ const race = races['leaked-dispatcher'];
 
 export const leakRule: CitedRule = sourceRule(race.rule, msg('ruleRace', race.name, percentOf(race)));
 
-/** The fault from which a manager has returned, and the start of the leadership in which it has continued its leaked dispatcher. */
+/**
+ * Returns links for the last fault that disconnected `leader`, and for the moment at which it began to lead with a
+ * leaked dispatcher. Empty if the race has not harmed this manager.
+ */
 export function leakLinks(record: RunRecord, leader: string): readonly ChainLink[] {
   const harm = record.world.races.lastHarm(race.name, leader);
   if (harm === undefined) return [];

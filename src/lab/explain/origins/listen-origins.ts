@@ -1,4 +1,4 @@
-// The commands and faults behind a manager's listen address.
+// Finds the commands and faults that have set a manager's `--listen-addr`, or have made that address unusable.
 
 import { hasFailedToListen, listenIp } from '../../../simulation/cluster/membership/listen.ts';
 import type { ChainLink } from '../draft.ts';
@@ -7,7 +7,7 @@ import type { RunRecord } from '../record.ts';
 import { causesOf } from './causes.ts';
 import { rootLink } from './links.ts';
 
-/** The command that has given a machine its listen address. */
+/** The last successful `docker swarm init` or `join` on a machine, which has set its listen address. */
 export function listenOrigin(record: RunRecord, host: string): readonly ChainLink[] {
   const command = record.events.findLast(
     ({ body, to }) =>
@@ -20,7 +20,10 @@ export function listenOrigin(record: RunRecord, host: string): readonly ChainLin
   return command === undefined ? [] : [rootLink(record, command)];
 }
 
-/** Empty unless the machine's swarm node has stopped because its manager cannot listen. */
+/**
+ * The commands and faults that keep a manager from listening: its `init` or `join`, an address change and a promotion.
+ * Empty unless the machine's swarm node has stopped for that reason.
+ */
 export function listenFailureOrigins(record: RunRecord, host: string, nodeId: string): readonly ChainLink[] {
   const memory = record.swarm.memoryOf(host);
   if (memory === undefined || !hasFailedToListen(memory)) return [];

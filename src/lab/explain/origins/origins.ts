@@ -83,7 +83,7 @@ function commandBehind(
   return isForContainer && reacts ? input : undefined;
 }
 
-/** A heartbeat matters if its session has ended while its timer ran. */
+/** Finds the fault that ended an agent's session while its heartbeat timer ran; undefined if there is none. */
 function faultBehindHeartbeat(record: RunRecord, timer: Event): Event | undefined {
   const host = timer.to;
   const disruption =
@@ -103,14 +103,17 @@ function faultBehindHeartbeat(record: RunRecord, timer: Event): Event | undefine
   return leader && hasLostTerm(record, leader, timer) ? faultThatDeposed(record, leader, timer) : undefined;
 }
 
-/** A tick matters if it ends a leader's term, or follows that end. */
+/** Finds the fault behind a Raft tick that ends a leader's term, follows that end, or starts a campaign. */
 function faultBehindTick(record: RunRecord, tick: Event): Event | undefined {
   const leader = raftNotes(record, 'raft.elected').findLast(({ seq }) => record.isBefore(seq, tick.seq));
   const fault = leader && hasLostTerm(record, leader, tick) && faultThatDeposed(record, leader, tick);
   return fault || faultBehindCampaign(record, tick);
 }
 
-/** A manager campaigns until it hears from a leader again, which can be long after the repair (R-R232). */
+/**
+ * Finds the fault that made a manager start an election on this tick. The fault may have been repaired long before,
+ * because the manager keeps campaigning until its connections recover and it hears from a leader (R-R232).
+ */
 function faultBehindCampaign(record: RunRecord, tick: Event): Event | undefined {
   if (!isCampaign(record, tick)) return undefined;
   const contact = record.lastEvent(
@@ -125,7 +128,7 @@ function faultBehindCampaign(record: RunRecord, tick: Event): Event | undefined 
   const during = (host: string) => disruptionDuring(record, host, tick, contact);
   const disruption = during(tick.to) ?? during(contact.from);
   if (disruption !== undefined) return disruption.event;
-  // The campaign of another manager may have deposed its leader.
+  // Another manager's campaign may have deposed the leader that this manager last heard from.
   const deposed = raftNotes(record, 'raft.deposed').find(
     ({ host, seq }) =>
       host === contact.from && record.isBefore(contact.seq, seq) && record.isBefore(seq, tick.seq),
@@ -145,7 +148,7 @@ function hasLostTerm(record: RunRecord, leader: RaftNote, timer: Event): boolean
   );
 }
 
-/** What has disconnected a machine at any time while a timer ran, or since another `start`. */
+/** The fault or command that kept a machine disconnected at some time between `start` and the expiry of a timer. */
 function disruptionDuring(
   record: RunRecord,
   host: string,
@@ -160,8 +163,9 @@ function disruptionDuring(
 }
 
 /**
- * A periodic timer descends from the input that first started it, such as a join, whatever has made it matter
- * now. That input counts as a cause only if it is recent, and did not set up the swarm.
+ * Whether `input` has only started a periodic timer, and is not the reason why the timer matters now. Such a timer
+ * descends from the input that first started it, such as a join. That input counts as a cause only if it is recent, and
+ * did not set up the swarm.
  */
 function isMereAncestor(record: RunRecord, input: Event, timer: Event): boolean {
   if (!isTrigger(timer) || isExternal(timer) || timer.body.kind === 'agent.container') return false;

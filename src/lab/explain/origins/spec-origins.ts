@@ -7,7 +7,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { hasEndedByItself } from '../../observe/cause/slots.ts';
 import type { Change, RunRecord } from '../record.ts';
 
-/** The last change in which a record became one that satisfies `holds`. Its creation counts. */
+/** The last change that made `holds` true for an object in the store. The object's creation counts as such a change. */
 export function changeThatMade<K extends Kind>(
   changes: readonly Change<K>[],
   holds: (record: Records[K]) => boolean,
@@ -18,14 +18,16 @@ export function changeThatMade<K extends Kind>(
   );
 }
 
-/** The changes that commands have made to a service. An automatic rollback only restores an earlier one. */
+/**
+ * The changes that commands have made to a service. Automatic rollbacks are left out: they only restore an old spec.
+ */
 export function commandedChanges(record: RunRecord, serviceId: string): readonly Change<'service'>[] {
   return record.historyOf('service', serviceId).filter(({ origin }) => origin?.job.reactor === 'control');
 }
 
 /**
- * The change that gave the tasks of a service this spec. If tasks of the spec before it ended in the same way,
- * that earlier spec is taken, and so on: a `--force` during a crash loop has not caused the loop.
+ * The change that gave the tasks of a service this spec. If tasks of the previous spec also ended with `ending`, the
+ * change to that spec is returned instead, and so on: a `--force` during a crash loop has not caused the loop.
  * @param before the index of a change that the result must precede
  */
 export function specChange(

@@ -21,11 +21,11 @@ export interface Harm {
 
 export interface Causes {
   /**
-   * Sets of inputs, each oldest first. Without any one set the harm stays away, and none of its inputs can be put
-   * back. There are several if the harm needed several things at once.
+   * Minimal sets of inputs, each oldest first. Omitting any one whole set prevents the harm. There are several sets if
+   * the harm needed several things at once.
    */
   readonly sets: readonly (readonly Event[])[];
-  /** How many inputs before the harm can do harm, and how many of them the bounds have left out. */
+  /** `possible` counts the earlier inputs that can do harm, and `untried` those that the replay limits have skipped. */
   readonly possible: number;
   readonly untried: number;
 }
@@ -51,7 +51,7 @@ const harmfulCommands: readonly Event['body']['kind'][] = [
   'node.leave',
 ];
 
-/** @param record ends with the harm */
+/** Finds the inputs that caused a harm. @param record the run up to the harm */
 export function inputsBehind(record: RunRecord, harm: Harm): Causes {
   const possible = record.events.filter((event) => canHarm(record, event));
   const isLikely = ({ kind, seq }: Event) => kind === 'fault' || harm.suspects.has(seq);
@@ -123,7 +123,7 @@ function withoutReverses(events: readonly Event[]): readonly Event[] {
   });
 }
 
-/** As many inputs as the bounds allow: the latest, then the likely ones, then the rest. Oldest first. */
+/** Chooses as many inputs as the replay limits allow: the latest, then the likely ones, then the rest. Oldest first. */
 function candidatesAmong(
   { events }: RunRecord,
   possible: readonly Event[],
@@ -163,7 +163,10 @@ function missesContainer(world: SwarmWorld, event: Event): boolean {
   return state?.role === 'node' && !state.daemon.containers.has(event.body.taskId);
 }
 
-/** Every change to the registry, such as a push, carries its whole state. So an omitted outage is taken out of each. */
+/**
+ * Returns the steps without the omitted inputs. Every change to the registry, such as a push, carries the registry's
+ * whole state, so an omitted registry outage is also removed from the changes made during it.
+ */
 function stepsWithout(
   record: RunRecord,
   steps: readonly PlanStep<SwarmTypes>[],

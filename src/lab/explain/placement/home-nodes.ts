@@ -1,4 +1,4 @@
-// Where a service has run. A repair returns it to those nodes, which also have its data.
+// Finds the nodes on which a service has run. They have its data, so a suggested fix should return the service to them.
 
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';

@@ -1,4 +1,5 @@
-// The node that a pending task lacks: its service could use it once, and it would have room for it now.
+// Finds the node whose loss keeps a task pending. Such a node was once eligible for the service and has room for the
+// task, but is now down, drained or paused, or no longer meets the constraints.
 
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
@@ -13,7 +14,7 @@ export interface LostNode {
   readonly reason: Message;
 }
 
-/** The node that was lost last; undefined if the task would be pending with all nodes that its service ever had. */
+/** Returns the most recently lost node; undefined if the task would be pending even with all lost nodes. */
 export function lostNodeOf(record: RunRecord, task: Task): LostNode | undefined {
   const view = schedulerViewOf(record.world);
   if (view === undefined) return undefined;

@@ -1,5 +1,5 @@
-// For how long before an election the swarm had no quorum, and why. A leader that lasts only a moment ends one
-// outage, and the next begins, so an election may be the end of several.
+// Measures how long the swarm had no quorum before an election, and finds the cause. Short leaderships may divide that
+// time into several outages, which are then reported together.
 
 import { second } from '../../../simulation/model/duration.ts';
 import { OutageRecorder } from '../../observe/outages/recorder.ts';
@@ -12,26 +12,28 @@ import { replayQuorum } from '../replay.ts';
 import type { RaftNote } from './raft-facts.ts';
 
 /** Outages do not belong together if a leadership of this length separates them. */
-const stable = 30 * second;
+const stableLeadership = 30 * second;
 
 interface QuorumGap {
-  /** When its first outage began. */
+  /** When the first of the outages began. */
   readonly from: number;
   /** Microseconds without a quorum. */
   readonly length: number;
-  /** A sentence with its length. */
+  /** A sentence that states the length. */
   readonly text: Message;
 }
 
-/** A cache, because each recorder takes a replay. */
+/** The outage recorders by `RunRecord.edition`. They are cached, because creating one replays the run. */
 const recorders = new WeakMap<object, OutageRecorder>();
 
-/** Undefined if the election has ended no outage. */
+/** The time without a quorum that the election `won` has ended; undefined if it has ended no outage. */
 export function quorumGapBefore(record: RunRecord, won: RaftNote): QuorumGap | undefined {
   const recorder = recorders.get(record.edition) ?? replayQuorum(record.run);
   recorders.set(record.edition, recorder);
   const earlier = recorder.outages.filter(({ from }) => from <= won.at);
-  const first = earlier.findLastIndex(({ from }, i) => from - (earlier[i - 1]?.to ?? -stable) >= stable);
+  const first = earlier.findLastIndex(
+    ({ from }, i) => from - (earlier[i - 1]?.to ?? -stableLeadership) >= stableLeadership,
+  );
   const outages = earlier.slice(first);
   const [start] = outages;
   if (start === undefined || (outages.at(-1)?.to ?? won.at) < won.at) return undefined;
@@ -44,7 +46,7 @@ export function quorumGapBefore(record: RunRecord, won: RaftNote): QuorumGap | u
   return { from: start.from, length, text };
 }
 
-/** What took the managers away, oldest first, and the last repair. Empty if no fault or command had done so. */
+/** The faults and commands that disconnected the managers, oldest first, and the last repair. Empty without a cause. */
 export function gapLinks(
   record: RunRecord,
   { from }: QuorumGap,

@@ -1,4 +1,5 @@
-// What has happened to the standalone containers of a run. No manager knows them, so they leave no committed changes.
+// Records the phase changes of standalone containers (`docker run`). Managers do not store these containers, so the
+// committed changes do not show them.
 
 import { type Container, isStandalone } from '../../../simulation/agent/container.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -13,7 +14,7 @@ export interface Transition {
 
 export interface StandaloneContainer {
   readonly host: string;
-  /** As it was last seen. */
+  /** The container as it was last seen. */
   container: Container;
   /** Oldest first. Empty for a container that has not changed since the record began. */
   readonly transitions: Transition[];
@@ -23,7 +24,7 @@ export class ContainerHistory {
   readonly #world: SwarmWorld;
   /** By ID, oldest first. */
   readonly #byId = new Map<string, StandaloneContainer>();
-  /** Those that have not been removed. */
+  /** The containers that have not been removed, by machine. */
   readonly #byHost = new Map<string, Set<StandaloneContainer>>();
 
   constructor(world: SwarmWorld) {
@@ -39,7 +40,7 @@ export class ContainerHistory {
     return this.#byId.get(id);
   }
 
-  /** Call it after every event. */
+  /** Records the transitions that an event has caused. Call it after every event. */
   update(event: SimEvent<SwarmTypes>): void {
     const { body } = event;
     const host = event.kind === 'fault' && 'host' in body ? body.host : event.to;
@@ -53,7 +54,7 @@ export class ContainerHistory {
       const { phase: lastSeen, startError } = each.container;
       const wasUp = lastSeen === 'running' || lastSeen === 'starting';
       const phase = containers === undefined && wasUp ? 'lost' : lastSeen;
-      // A daemon that finds a container dead adds nothing to its loss.
+      // A restarted daemon marks a lost container as exited. That is not a new transition.
       const isKnown = last?.phase === phase || (last?.phase === 'lost' && phase === 'exited');
       if (!isKnown || last.startError !== startError) each.transitions.push({ event, phase, startError });
       if (containers === undefined || current !== undefined) continue;

@@ -1,5 +1,5 @@
-// Explains the rejections that the constraint enforcer makes only before Docker 29.6, which checks the completed
-// tasks of jobs too (O-E59).
+// Explains task rejections that involve the completed tasks of jobs. Before Docker 29.6, the constraint enforcer checks
+// those tasks too, so it can reject them, and their reservations can evict a running task (O-E59).
 
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { changedIn } from '../../../simulation/model/engine-versions.ts';
@@ -10,8 +10,8 @@ import { list } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 
 /**
- * The sentence that follows a rejection; none if it has nothing to do with a completed task.
- * @param task as it was before `rejection`
+ * Returns a sentence to add after the description of a rejection, or none if no completed task is involved.
+ * @param task the rejected task, as it was before `rejection`
  */
 export function finishedJobRemark(record: RunRecord, task: Task, rejection: Change): readonly Message[] {
   if (task.status.state === TaskState.Complete) return [msg('completedTaskRejected', changedIn.jobEviction)];

@@ -10,7 +10,9 @@ import { causesOf } from '../origins/causes.ts';
 import { changeThatMade } from '../origins/spec-origins.ts';
 import type { RunRecord } from '../record.ts';
 
-/** A server also exits with 0 after `docker stop` or a reboot, which does not count. */
+/**
+ * Whether a task has exited with code 0 by itself. An exit after a command or fault, such as a reboot, does not count.
+ */
 function hasExitedCleanly(record: RunRecord, { id, status }: Task): boolean {
   if (status.state !== TaskState.Complete) return false;
   const changes = record.historyOf('task', id);

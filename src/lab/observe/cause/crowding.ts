@@ -13,7 +13,7 @@ import { outagesOf } from './outages.ts';
 import type { ServiceScope, Slot } from './slots.ts';
 import { labelsOf } from './typos.ts';
 
-/** One way to divide the machines: by their names, or by the values of a label. */
+/** One way to group machines into "places" that can fail together: by name, or by the value of a zone label. */
 interface Division {
   /** As `--placement-pref` names the label, such as `node.labels.zone`. Absent for single machines. */
   readonly descriptor?: string;
@@ -26,8 +26,9 @@ type Shares = readonly { readonly name: string; readonly tasks: number }[];
 const byMachine: Division = { placeOf: ({ description }) => description?.hostname };
 
 /**
- * Undefined unless all replicas ran in one lost place, and an even spread would have left `atLeast`.
- * @param slots those of the service
+ * Returns the lost machine or zone in which the replicas were concentrated, and why they were. Undefined unless fewer
+ * than `atLeast` replicas are left, all ran in one lost place, and an even spread would have left `atLeast`.
+ * @param slots the slots of the service
  */
 export function crowdingOf(
   scope: ServiceScope,

@@ -1,4 +1,5 @@
-// Finds an update whose tasks fail, and that is not rolled back. The updater says why (cluster/waits.ts).
+// Finds out why an update whose tasks fail is not rolled back. The reason is the updater's own "verdict", for example
+// that the failure came after the monitor period (simulation/cluster/waits.ts).
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { type UpdateVerdict, updateVerdictOf } from '../../../simulation/cluster/waits.ts';
@@ -7,7 +8,10 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { containerOf, hasEndedByItself, type ServiceScope, type Slot } from './slots.ts';
 
-/** Undefined also if the leader that has decided it is gone. */
+/**
+ * Returns the verdict that has prevented a rollback. Undefined if no task of the current spec has failed, if the update
+ * is rolled back, or if the reason is unknown, as after a change of leader.
+ */
 export function whyNoRollback(scope: ServiceScope, slots: readonly Slot[]): UpdateVerdict | undefined {
   const verdict = updateVerdictOf(scope.swarm, scope.service.id);
   const isRollback = scope.service.updateStatus?.state.startsWith('rollback') === true;
@@ -15,7 +19,7 @@ export function whyNoRollback(scope: ServiceScope, slots: readonly Slot[]): Upda
     return undefined;
   const failure = releaseFailure(scope, slots);
   const { startedAt = 0, finishedAt = 0 } = (failure && containerOf(scope, failure)) ?? {};
-  // An updater that had watched such a late failure might have let it pass too, so the reason is not known.
+  // No updater saw the failure. But it came after the monitor period, so an updater might have ignored it anyway.
   if (verdict.kind === 'unwatched' && finishedAt - startedAt > verdict.monitor) return undefined;
   return failure && verdict;
 }

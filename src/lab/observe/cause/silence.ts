@@ -1,5 +1,6 @@
-// Finds silent managers: those whose task reports wait behind one that was sent to a lost leader (R-R243). The
-// managers' records do not show it, so this file compares them with the machines.
+// Finds "silent" managers, whose agents cannot report their tasks. A report that was forwarded to a lost leader has no
+// timeout, and blocks all later reports (R-R243). The managers' records do not show this, so this file compares them
+// with the state of the machines.
 
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -9,7 +10,10 @@ import type { Silence, UnreportedTask } from './cause.ts';
 import { machineOutage } from './outages.ts';
 import { machineOf, type ServiceScope } from './slots.ts';
 
-/** Undefined unless the machine is available and has a session, so that only the stuck report keeps it silent. */
+/**
+ * Returns the machine and its old leader if a stuck report keeps the machine silent. Undefined if the machine is also
+ * unavailable or has no session, because the report is then not the only reason.
+ */
 export function silenceOf(swarm: SwarmState, machine: string): Silence | undefined {
   const agent = swarm.world.hasHost(machine) ? swarm.memoryOf(machine)?.agent : undefined;
   if (agent?.stuckReport === undefined || agent.session.phase !== 'open') return undefined;

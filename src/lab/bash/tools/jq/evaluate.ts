@@ -44,9 +44,9 @@ export type Closure = (input: Item) => Iterable<Item>;
 export type JqFunction = (input: Item, args: readonly Closure[]) => Iterable<Item>;
 
 /**
- * In `yq`, `.[]` of a scalar is empty, and `.[key]` of the wrong type and arithmetic on null are null,
- * because the keys of a stack file are optional and have several forms. Its items keep their paths, for
- * `parent`.
+ * The `yq` dialect is lenient, because the keys of a stack file are optional and have several forms: `.[]` of a scalar
+ * is empty, and `.[key]` of the wrong type and arithmetic on null give null. Items also keep their paths, which the
+ * function `parent` needs.
  */
 export type Dialect = 'jq' | 'yq';
 
@@ -213,7 +213,7 @@ export class Evaluator {
     }
   }
 
-  /** The variables that only other patterns bind are null. */
+  /** Runs the body with the first `?//` pattern that raises no error. Variables of the other patterns are null. */
   #alternatives(
     node: FilterOf<'bind'>,
     value: Json,
@@ -305,7 +305,7 @@ export class Evaluator {
     return isMissing ? null : applyOperator(operator, a, b);
   }
 
-  /** @param copies those of the input, if nothing else refers to the input */
+  /** Runs an assignment. @param copies the parts of the input that may be changed in place, if nothing else uses it */
   *#assign(
     { operator, left, right }: FilterOf<'binary'>,
     input: Item,
@@ -336,7 +336,7 @@ export class Evaluator {
     const results = this.#values(right, input, scope);
     const all = copies && [...results];
     for (const given of all ?? results) {
-      // The input must stay as it is if a further result starts from it, or if the result may contain it.
+      // Do not change the input in place if another result starts from it, or if the assigned value may contain it.
       const isApart = !(isArray(given) || isObject(given)) || ignoresInput(right);
       if (all?.length !== 1 || !isApart) copies?.splice(0);
       const own = (all?.length === 1 && copies) || [];

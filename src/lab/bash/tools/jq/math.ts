@@ -1,5 +1,5 @@
-// The logarithms, powers and trigonometry of jq. JavaScript engines may round those of `Math` differently, so
-// they are computed in decimal arithmetic, with enough digits to round the result correctly.
+// The logarithms, powers and trigonometry of jq. The functions of `Math` may round differently in each JavaScript
+// engine, so these use decimal arithmetic, with enough digits to round the result correctly.
 
 import { Decimal } from 'decimal.js';
 import { integerPower } from '../../../../simulation/text/format.ts';
@@ -7,16 +7,18 @@ import { asNumber, fromValueFunctions, type ValueFunction } from './natives.ts';
 
 const Precise = Decimal.clone({ precision: 40 });
 
-/** `new Decimal(number)` would take the shortest digits that identify the number, not its value. */
+/**
+ * Converts a number with its exact value. `new Decimal(number)` would use only the shortest digits that identify it.
+ */
 function exact(value: number): Decimal {
   if (value === 0) return new Precise(value);
   return new Precise(Number.isInteger(value) ? BigInt(value).toString() : value.toPrecision(60));
 }
 
-/** The series of the hyperbolic functions are slow for large numbers, whose results are 1 or infinite anyway. */
+/** Clamps the argument of a hyperbolic function. Large arguments are slow, and give ±1 or infinity anyway. */
 const bounded = (x: Decimal): Decimal => x.clamp(-1000, 1000);
 
-/** Adding 1 would lose such a number, and `expm1` and `log1p` do not change it. */
+/** Whether `x` is so small that `expm1` and `log1p` return it unchanged. Their formulas would lose its digits. */
 const isTiny = (x: Decimal): boolean => x.abs().lessThan(1e-17);
 
 const unary: Readonly<Record<string, (x: Decimal) => Decimal>> = {

@@ -40,7 +40,7 @@ def gsub($regex; replacement; $flags): sub($regex; replacement; "g" + $flags);
 def gsub($regex; replacement): gsub($regex; replacement; null);
 `;
 
-/** What functions return for an input that they cannot work on. */
+/** jq functions that yq makes lenient: if the filter `accepted` rejects the input, they return `otherwise`. */
 const fallbacks: readonly (readonly [accepted: string, otherwise: string, functions: string])[] = [
   [
     'iterables',
@@ -62,7 +62,9 @@ const fallbacks: readonly (readonly [accepted: string, otherwise: string, functi
   ['select(type == (f | type))', 'false', 'contains(f)'],
 ];
 
-/** A definition that has the name of a function would call itself, so the function first gets a second name. */
+/**
+ * The lenient wrappers. Each calls the original as `_strict_NAME`, because `NAME` would refer to the wrapper itself.
+ */
 const lenientFunctions = fallbacks.flatMap(([accepted, otherwise, functions]) =>
   functions
     .split(/\s+/)
@@ -85,13 +87,13 @@ const csvRow = (value: Json): Json =>
 /** Parsed on first use. */
 let definitions: readonly Definition[] | undefined;
 
-/** A filter that cannot be parsed, or that fails, or an input that cannot be parsed. */
+/** The exit code if the filter fails, or if the filter or an input cannot be parsed. */
 export const failedStatus = 5;
 
-/** @returns the function that gives the results for a document. It throws JqError. */
+/** Compiles a filter to a function that returns the results for one document, or throws JqError. */
 export function compileFilter(call: ToolCall, source: string): (document: Json) => readonly Json[] {
   let root: Json = null;
-  /** A level below 0 counts from the root. */
+  /** `parent(n)`: the value `n` levels above the input. A negative `n` counts from the root, which is -1. */
   const parent: JqFunction = function* ({ value, path }, [levels = () => []]) {
     if (path === undefined) throw new JqError('a computed value has no parent');
     for (const { value: level } of levels({ value, path })) {
@@ -119,7 +121,7 @@ export function compileFilter(call: ToolCall, source: string): (document: Json) 
   };
 }
 
-/** `"\."` is a dot. jq rejects it. */
+/** Removes the backslash of an unknown escape such as `"\."`, which yq accepts and jq's parser rejects. */
 function withoutUnknownEscapes(source: string): string {
   return source.replace(/\\(.)/gs, (sequence, character: string) =>
     '"\\/bfnrtu('.includes(character) ? sequence : character,
@@ -130,7 +132,7 @@ function parse(parser: Parser): Filter {
   try {
     return parser.program();
   } catch (error) {
-    // Only an unknown name has the exit code of jq.
+    // An undefined name keeps jq's exit code. Any other error in the filter gets `failedStatus`.
     if (!(error instanceof ToolFailure) || error.message.includes('is not defined')) throw error;
     throw new ToolFailure(error.message, failedStatus, error.omission);
   }

@@ -53,11 +53,11 @@ export function valueOfDocument(document: Document): Json {
   return fromPlain(document.toJS({ mapAsMap: true }));
 }
 
-/** The text of a document whose value is changed to `value`. This uses the document up. */
+/** Changes a document in place to have `value`, and returns its text. The document cannot be edited again. */
 export function editedText(document: Document, value: Json, indent: number): string {
   const first = firstKey(document);
   document.contents = new Editor(document).edit(document.contents, valueOfDocument(document), value);
-  // The comment at the top of a file belongs to its first key, and stays if that key goes.
+  // The parser attaches a file's top comment to the first key. If that key goes or moves, keep the comment at the top.
   if (first?.commentBefore && first !== firstKey(document)) {
     document.commentBefore = [document.commentBefore, first.commentBefore].filter(Boolean).join('\n');
     first.commentBefore = null;
@@ -83,7 +83,7 @@ function isEqual(a: Json | undefined, b: Json | undefined): boolean {
   return a === b || (a !== undefined && b !== undefined && compareJson(a, b) === 0);
 }
 
-/** Visits the nodes in the order of the text, so that it has seen an anchor before the aliases of it. */
+/** Edits the nodes of a document. It visits them in text order, so that it sees each anchor before its aliases. */
 class Editor {
   readonly #document: Document;
   /** The anchors that remain, with the values that they had before the edit. */
@@ -93,7 +93,7 @@ class Editor {
     this.#document = document;
   }
 
-  /** Returns the node for `value`: `node`, whose value is `old`, if it can be kept. */
+  /** Returns a node with `value`. Reuses `node`, whose current value is `old`, if possible. */
   edit(node: unknown, old: Json, value: Json): Node {
     if (!isNode(node)) return this.#create(value);
     if (isAlias(node))
@@ -133,7 +133,7 @@ class Editor {
     const commonKeys = (a: JsonObject, b: JsonObject): Json => [...a.keys()].filter((key) => b.has(key));
     const isReordered = !isEqual(commonKeys(old, value), commonKeys(value, old));
     const merged = this.#merged(merge?.value);
-    // A key that a merge brings can be overridden, but not removed.
+    // A key inherited through `<<` can be overridden but not removed, so the merge stays only if all its keys do.
     const inherited =
       merged !== undefined && [...merged.keys()].every((key) => value.has(key)) ? merged : undefined;
     const items: Pair[] = [];
@@ -154,7 +154,7 @@ class Editor {
     return String((isNode(key) ? key.toJS(this.#document) : key) ?? '');
   }
 
-  /** What the value of a `<<` key brings; undefined if an anchor that it names is gone. */
+  /** The entries that a `<<` key merges in; undefined if an anchor that it names is gone. */
   #merged(source: unknown): JsonObject | undefined {
     const merged = new Map<string, Json>();
     for (const node of isSeq(source) ? source.items : [source]) {
