@@ -10,7 +10,7 @@ import { FlagAlias } from './options.ts';
 import { OutputOption, OutputRefused } from './output-option.ts';
 
 interface Input {
-  /** The name under which its argument or flag is stored. */
+  /** The name of the argument or flag that gives this path, as Commander stores it. */
   readonly name: string;
   readonly path: string;
 }
@@ -45,7 +45,7 @@ function checkOutput(
   return file;
 }
 
-/** Programs rely on the JSON of `check`, and on the exit code of `run --export`. */
+/** Prints the error and throws. `check --json` still prints JSON, and `--export` exits with the usage code. */
 async function refuse(command: Command, { kind }: OutputOption, message: string): Promise<never> {
   printError(message);
   if (command.name() === 'check' && command.getOptionValue('json') === true) {
@@ -56,7 +56,10 @@ async function refuse(command: Command, { kind }: OutputOption, message: string)
   throw new OutputRefused(exitCode, 'swarmlab.outputRefused', message);
 }
 
-/** The files that these lead to, such as the stacks of a folder, are protected by their kind. */
+/**
+ * The input paths on the command line. Indirect inputs, such as the stacks of a folder, are not listed: `OutputFile`
+ * protects those by refusing to replace a file of another kind.
+ */
 function inputsOf(command: Command): readonly Input[] {
   const name = command.registeredArguments[0]?.name() ?? '';
   const flags = optionsOf(command)
@@ -65,7 +68,7 @@ function inputsOf(command: Command): readonly Input[] {
   return [...command.args.map((path) => ({ name, path })), ...flags];
 }
 
-/** `merge` takes the flags of its parent. */
+/** The options of a command and of its parent, because `merge` takes its parent's flags. */
 function optionsOf({ options, parent }: Command): readonly Option[] {
   return [...options, ...(parent?.options ?? [])].filter((option) => !(option instanceof FlagAlias));
 }

@@ -13,7 +13,7 @@ import { findInCourse, isFolder } from './learn/lesson-files.ts';
 
 export interface PlaySource {
   readonly path: string;
-  /** The shortest end of its path that no other source has. A lesson of the course keeps its name there. */
+  /** The shortest suffix of its path that no other source has. A lesson of the course has its name in the course. */
   readonly name: string;
   readonly isLesson: boolean;
   /** The `zh.md` beside an `en.md`. */
@@ -21,13 +21,13 @@ export interface PlaySource {
 }
 
 const markdown = /\.(?:md|markdown)$/i;
-/** Files of these kinds that are neither lessons nor scenarios. */
+/** Names of files that are neither lessons nor scenarios, although their extensions would fit. */
 const otherName =
   /^(?:readme|changelog|contributing|licen[sc]e)\b|\.(?:d|test|spec|config)\.[cm]?[jt]s$|^\./i;
 
 /**
- * In the order of the arguments, and each file once.
- * @param isTarget whether a path is the file to write, which a pattern matches when the command is repeated
+ * Returns the sources in the order of the arguments, without duplicates.
+ * @param isTarget whether a path is the output file. A pattern can match that file when the command is repeated
  * @throws ScenarioFailure if an argument names nothing
  */
 export function playSources(
@@ -61,7 +61,7 @@ function matchesOf(arg: string): readonly string[] {
   return found.sort(compareNames).map((each) => join(folder, each));
 }
 
-/** A file of the user's comes before an included scenario of the same name, and that before a lesson of the course. */
+/** The files that an argument names. It is tried as a path, then as an included scenario, then as a course lesson. */
 function filesOf(arg: string): readonly string[] {
   const lesson = existsSync(arg) || includedScenario(arg) !== undefined ? undefined : findInCourse(arg);
   const path = lesson?.folder ?? fileOrIncluded(arg);
@@ -83,7 +83,7 @@ function filesIn(path: string): readonly string[] {
   return [path];
 }
 
-/** Helper modules and other data are left out. */
+/** Whether a file is a lesson or a scenario, and not a helper module or other data. */
 function isPlayable(file: string, folder: ProjectFolder): boolean {
   if (otherName.test(basename(file))) return false;
   if (/\.[cm]?[jt]s$/.test(file))
@@ -98,7 +98,7 @@ function courseNameOf(path: string): string | undefined {
   return entry?.folder === folder ? entry.name : undefined;
 }
 
-/** The page shows it, so it has no more of the teacher's path than it needs. */
+/** The shortest unique suffix of a path. The page shows this name, so it omits the rest of the author's path. */
 function shortName(path: string, all: readonly string[]): string {
   const end = (of: string, length: number): string => resolve(of).split(sep).slice(-length).join('/');
   let length = /^(?:en|zh)\.md$/.test(basename(path)) ? 2 : 1;

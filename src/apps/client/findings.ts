@@ -1,3 +1,5 @@
+// Groups the failed runs of a Docker client's test into findings, one for each way in which the client fails.
+
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
@@ -8,7 +10,7 @@ export interface ClientOutcome extends RunOutcome {
   readonly passed: boolean;
   /** The faults that were injected, as `--faults` takes them. */
   readonly schedule: string;
-  /** What was not held against a program, such as an exit code that the user allows. */
+  /** Notes on behaviour that did not count as a failure, such as an exit code that the user allows. */
   readonly remarks: readonly string[];
   /** Only for a run that failed: its first failure, and the lines of its report. */
   readonly broken?: PropertyFailure;
@@ -30,12 +32,12 @@ export interface Finding {
 type FailedRun = Omit<Finding, 'others'>;
 
 export class Findings {
-  /** By signature. The later runs are not kept, because each holds its world. */
+  /** By `failureSignature`. Later runs with the same signature are not kept, because each run holds its whole world. */
   readonly #firstRuns = new Map<string, FailedRun>();
-  /** By the name of a failed run. */
+  /** The signature of each failed run, by the run's name. */
   readonly #signatures = new Map<string, string>();
 
-  /** Runs may end in any order. */
+  /** Records a failed run. Runs may end in any order, so the lowest position decides which one is the first. */
   add(run: FailedRun): void {
     const signature = failureSignature(run.checked);
     this.#signatures.set(run.outcome.run, signature);
@@ -63,7 +65,7 @@ export class Findings {
 
 /** Equal for runs that fail in the same way: they break the same property, and the client stops at the same place. */
 export function failureSignature({ broken, run: { failure } }: CheckedRun): string {
-  // The message of an exception may hold IDs that differ from run to run, so its line stands for it.
+  // Identify an exception by its source line, because its message may contain IDs that differ from run to run.
   const hasThrown = failure?.cause !== undefined;
   const clientFailure = hasThrown ? failure.location : (failure?.check ?? failure?.message);
   return [broken?.property, broken?.location, clientFailure].join('\n');

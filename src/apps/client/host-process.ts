@@ -1,4 +1,4 @@
-// A process of the host, with all that it starts. Nothing else in swarmlab runs a user's command.
+// Runs a user's command as a real process, and ends all processes that it starts. No other module runs such a command.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,10 +13,11 @@ export type ExitStatus = number | NodeJS.Signals;
 const isWindows = process.platform === 'win32';
 
 /**
- * Kills the processes of a session and their descendants as soon as its input closes, which the system also does when
- * swarmlab is killed. Tools such as `timeout` leave the process group, and `setsid` leaves the session. A process is
- * stopped first, so that its children are still known as its own. The pgrep of macOS has no -s.
- * Input that closes without a line means that swarmlab is gone, so the reaper also removes the program's folder.
+ * A shell script that waits until its input closes, which also happens if swarmlab is killed. It then kills the
+ * processes of the program's Unix session (`$1`) and their descendants. Killing the process group is not enough:
+ * `timeout` leaves the group, and `setsid` leaves the session. Each process is stopped first, so that its children can
+ * still be found. The pgrep of macOS has no -s, so there the group is used.
+ * If the input closes without a line, swarmlab is gone, so the script also removes the program's folder (`$2`).
  */
 const reaper = `
   end() { kill -s STOP "$1" || return; for child in $(pgrep -P "$1"); do end "$child"; done; kill -s KILL "$1"; }
@@ -39,7 +40,7 @@ export interface Surroundings {
 }
 
 export class HostProcess {
-  /** Resolves once its other processes are ended too. Rejects with a ScenarioFailure if it cannot be started. */
+  /** Resolves once all processes of the program have ended. Rejects with a ScenarioFailure if it cannot be started. */
   readonly ended: Promise<ExitStatus>;
   /** Resolves as soon as the first process has ended. */
   readonly exited: Promise<unknown>;
@@ -60,7 +61,7 @@ export class HostProcess {
         stdio: ['pipe', 'ignore', 'ignore'],
         detached: true,
       });
-    // A reaper that has gone is noticed by its exit.
+    // Ignore a failed write to the reaper. `#watch` notices when the reaper has exited.
     this.#reaper?.stdin?.on('error', () => {});
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', onOutput);
     this.exited = new Promise((resolve) => child.on('exit', resolve).on('error', resolve));
@@ -87,7 +88,7 @@ export class HostProcess {
   async #watch(file: string): Promise<ExitStatus> {
     const child = this.#child;
     const closed = new Promise((resolve) => child.on('close', resolve));
-    // Also if the reaper has been killed, or could not be started.
+    // Kill the first process when the reaper ends, in case the reaper was killed or could not be started.
     const killFirst = (): boolean => child.kill('SIGKILL');
     const reaped = this.#reaper && once(this.#reaper, 'exit').then(killFirst, killFirst);
     await once(child, 'exit').catch((error: NodeJS.ErrnoException) => {

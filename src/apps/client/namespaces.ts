@@ -1,5 +1,6 @@
-// Linux namespaces in which the simulator is the only engine. bubblewrap creates them for a small listener, which hands
-// each connection to this process. The program joins them with nsenter, which leaves its signals and exit status alone.
+// Implements `--confine`: Linux namespaces in which the simulator is the only Docker engine that a program can reach.
+// bubblewrap creates them for a small listener, which hands each connection to this process. The program joins them
+// with nsenter, which leaves its signals and exit status alone.
 
 import { spawn } from 'node:child_process';
 import { lstatSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
@@ -11,9 +12,9 @@ import { findProgram, pathFolders } from './environment.ts';
 import { UntestableClient } from './untestable.ts';
 
 export interface Namespaces {
-  /** The words before a command that is to run in them. */
+  /** The arguments to put before a command, so that it runs in the namespaces. */
   readonly prefix: readonly string[];
-  /** The values of `DOCKER_HOST` that name the simulator only in there. */
+  /** The values of `DOCKER_HOST` that lead to the simulator only inside the namespaces. */
   readonly hosts: readonly string[];
   close(): void;
 }
@@ -21,8 +22,8 @@ export interface Namespaces {
 const defaultSocket = '/var/run/docker.sock';
 
 /**
- * Gets pairs of an address and the server's port for it. Sends its process ID, and then each connection with
- * its port.
+ * The script that runs in the namespaces. Its argument lists the addresses to listen on, each with a port of the
+ * server. It sends its process ID to this process, and then each accepted connection with that port.
  */
 const listener = `
   process.on('disconnect', () => process.exit());
@@ -31,8 +32,8 @@ const listener = `
   Promise.all(JSON.parse(process.argv[1]).map(listen)).then(() => process.send(process.pid));`;
 
 /**
- * @param machine the one behind Docker's default socket. Default: the first one
- * @throws UntestableClient if this computer cannot create them
+ * @param machine the machine that answers on Docker's default socket. Default: the first machine
+ * @throws UntestableClient if this computer cannot create the namespaces
  */
 export async function openNamespaces(server: SwarmServer, machine: string | undefined): Promise<Namespaces> {
   if (process.platform !== 'linux') throw refusal('that needs Linux. Use a Linux machine or container');
@@ -82,12 +83,12 @@ function requireProgram(name: string, packageName: string): string {
   return path;
 }
 
-/** The computer's files, with an empty `/run`, and with the Unix sockets elsewhere covered. */
+/** The mount options for bubblewrap: all files, but with an empty `/run`, and `/dev/null` over the other sockets. */
 function mounts(sockets: readonly string[]): readonly string[] {
   const isIn = (folders: readonly string[], path: string): boolean =>
     folders.some((folder) => path.startsWith(`${folder}/`));
   const emptied = [...new Set(['/run', realpathSync('/var/run')])];
-  // NixOS and some version managers keep programs there.
+  // Keep the needed folders below `/run`, where NixOS and some version managers have programs.
   const kept = [process.cwd(), tmpdir(), ...pathFolders()].filter((path) => isIn(emptied, path));
   const covered = sockets.filter((path) => !isIn(emptied, path) || isIn(kept, path));
   return [
@@ -100,8 +101,8 @@ function mounts(sockets: readonly string[]): readonly string[] {
 }
 
 /**
- * If a socket has just vanished, bubblewrap creates an empty, read-only file to mount over. That would keep
- * its server from binding again.
+ * Removes the empty, read-only file that bubblewrap creates as a mount point if a socket has just vanished. That file
+ * would keep the socket's server from binding again.
  */
 function removeMountPoint(socket: string): void {
   try {
@@ -114,7 +115,7 @@ function removeMountPoint(socket: string): void {
 }
 
 /**
- * Those that processes of this network have bound, those that are mounted into this container, and that of
+ * The paths of the Unix sockets that are bound in this network namespace, mounted into this container, or named by
  * `DOCKER_HOST`.
  */
 function knownSockets(): readonly string[] {
@@ -126,7 +127,7 @@ function knownSockets(): readonly string[] {
     try {
       return statSync(path).isSocket() ? realpathSync(path) : [];
     } catch {
-      // It is gone, or out of the program's reach too.
+      // The socket is gone, or the program cannot access it either.
       return [];
     }
   });

@@ -1,4 +1,4 @@
-// The conditions that must be true whenever a program reports success.
+// Evaluates `--on-success`: a condition on the swarm that must be true whenever the program under test exits with 0.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { watchHits } from '../../lab/observe/hits.ts';
@@ -12,9 +12,9 @@ import { isPing, isWrite } from './places.ts';
 export class SuccessCondition {
   readonly text: string;
   readonly #session: Session;
-  /** How many requests had come when a fault last found the condition true. */
+  /** How many requests the program had sent when a fault last hit while the condition was true. */
   #trueAfter: number | undefined;
-  /** Such a condition is measured with requests, which take virtual time. */
+  /** Whether evaluating the condition sends requests to a service, which takes virtual time. */
   readonly #isMeasured: boolean;
   #atExit: string | undefined;
 
@@ -30,8 +30,8 @@ export class SuccessCondition {
   }
 
   /**
-   * Whether it was true when a fault came, after the program had made its last change and had looked at the result.
-   * A program cannot know that a crash has just taken a replica with it.
+   * Whether the condition was still true when a fault hit, after the program's last write and a later read. The program
+   * is then not to blame, because it cannot know that a crash has just taken a replica away.
    */
   get wasUndoneByFault(): boolean {
     if (this.#trueAfter === undefined) return false;
@@ -44,12 +44,14 @@ export class SuccessCondition {
     this.#trueAfter = undefined;
   }
 
-  /** Time goes on while the program's other processes are ended, and the condition might come true meanwhile. */
+  /**
+   * Evaluates the condition at the exit. It might become true later, while the remaining processes are being killed.
+   */
   onExit(): void {
     if (!this.#isMeasured) this.#atExit = this.#whyFalse();
   }
 
-  /** Call it when time is no longer paced. @returns undefined if it was true */
+  /** Why the condition was false, or undefined if it was true. Call it once time no longer follows the wall clock. */
   whyFalseAtExit(): string | undefined {
     return this.#isMeasured ? this.#whyFalse() : this.#atExit;
   }

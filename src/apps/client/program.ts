@@ -1,4 +1,5 @@
-// A program of the host as a workload: it runs against the served swarm, and is judged by how it ends.
+// Runs a real program as the workload of a test. The program talks to the simulated swarm through the Engine API. Its
+// exit status, and the user's checks of the swarm afterwards, decide whether the run passes.
 
 import { performance } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
@@ -24,21 +25,24 @@ const defaultTimeout = '2m';
 const restartDelay = 5 * second;
 const stopGracePeriod = 10_000;
 /**
- * A restarted program gets its whole duration again. After exits that no fault explains, only this often: it
- * may never stay up.
+ * Each restart lets the program run for its whole duration again. After exits while no fault is in force, that happens
+ * only this many times, because the program may never stay up.
  */
 const maxLateRestarts = 3;
 /** A fault is over only when the swarm has a leader again, or this much virtual time has passed without one. */
 const maxElectionTime = 3 * minute;
 /** Real milliseconds: how often the limits are checked. */
 const tick = 10;
-/** A program that keeps running is stopped in a pause of this many real milliseconds, if one comes soon enough. */
+/**
+ * A program with a duration is stopped once it has sent no request for `length` real milliseconds, and at the latest
+ * `within` milliseconds after that duration.
+ */
 const pause = { length: 250, within: 2_000 };
 
 /** How one start of a program has ended: by itself, or by the fault that kills it. */
 type End = ExitStatus | 'killed';
 
-/** @param signal ends the program at once, and with it the run, whose outcome then means nothing */
+/** @param signal kills the program and ends the run. The outcome of that run is meaningless */
 export function programWorkload(
   setup: Workload,
   program: HostProgram,
@@ -60,16 +64,16 @@ class ProgramRun implements ClientRun {
   readonly #conditions: readonly SuccessCondition[];
   readonly #remarks = new Set<string>();
   #output = '';
-  /** A program that is restarted prints on. */
+  /** The output up to the first failure. A restarted program prints more, which would push that output away. */
   #outputAtFailure: string | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #namespaces: Namespaces | undefined;
   #isStopped = false;
   #isRerun = false;
   #hasSucceeded = false;
-  /** The number of steps that the injector had made when it was last busy, and the virtual time. */
+  /** When the fault injector was last busy: its number of steps (faults and repairs), and the virtual time. */
   #injector = { steps: 0, busyAt: Number.NEGATIVE_INFINITY };
-  /** The real time from which the limits count. */
+  /** The real time from which the timeout or duration counts: the program's start, or the end of the last fault. */
   #calmSince = performance.now();
 
   constructor(program: HostProgram, timeout: string, session: Session, signal: AbortSignal | undefined) {
@@ -177,7 +181,7 @@ class ProgramRun implements ClientRun {
     const { swarm, faults } = this.#session;
     const length = realTime('duration', duration);
     let last = { requests: 0, at: 0 };
-    // Stopped between two of its writes, a correct program would leave its work half done.
+    // Wait for a pause in the requests. A correct program that is stopped between two writes leaves its work half done.
     const isOver = (): boolean => {
       const [{ length: requests }, now] = [faults.requests.seen, performance.now()];
       if (requests > last.requests) last = { requests, at: now };
@@ -188,7 +192,7 @@ class ProgramRun implements ClientRun {
       const end = await this.#runOnce(engines, isOver, stopGracePeriod);
       if (end === undefined) break;
       failure ??= this.#failureOf(end, faults.hasInjected);
-      // Without a fault to explain it, it would only fail again.
+      // Restart the program only after a fault. Without one, it would just fail again.
       if (this.#program.restart !== true || !faults.hasInjected) return failure;
       this.#output += `\n[${formatTime(swarm.world.now)}: ${endText(end)}, and is restarted]\n`;
       if (failure !== undefined) this.#outputAtFailure ??= this.#output;
@@ -202,9 +206,10 @@ class ProgramRun implements ClientRun {
   }
 
   /**
-   * @param grace how long it has between SIGTERM and SIGKILL once it is overdue, in real milliseconds
-   * @returns undefined if it was overdue, or the run has ended
-   * @throws UntestableClient if it names another engine
+   * Starts the program, and waits until it ends or is overdue.
+   * @param grace the time between SIGTERM and SIGKILL for an overdue program, in real milliseconds
+   * @returns undefined if the program was overdue, or the run was stopped
+   * @throws UntestableClient if the program calls docker with an engine outside the simulator
    */
   async #runOnce(engines: Engines, isOverdue: () => boolean, grace = 0): Promise<End | undefined> {
     const { requests } = this.#session.faults;
@@ -241,7 +246,7 @@ class ProgramRun implements ClientRun {
     }
   }
 
-  /** @returns whether `ended` has come first */
+  /** Waits until `condition` is true, `ended` resolves or the run is stopped. @returns whether `ended` resolved */
   async #waitUntil(condition: () => boolean, ended?: Promise<unknown>): Promise<boolean> {
     let hasEnded = false;
     const wake = ended?.then(() => {
@@ -262,7 +267,7 @@ class ProgramRun implements ClientRun {
     return performance.now() - this.#calmSince;
   }
 
-  /** Also true if a fault has come and gone since the last call. */
+  /** Whether a fault or the election after it is in progress, or a fault has come and gone since the last call. */
   #isUnderFault(): boolean {
     const { faults, swarm } = this.#session;
     const { now } = swarm.world;

@@ -1,5 +1,5 @@
-// The boundary between a user's code and a created lab. An error that crosses it gets the stack of the user's call:
-// JavaScript keeps ten frames, and a wait has more than ten of its own.
+// Wraps the lab object of `createLab` in a proxy, which calls hooks around each call from the user's code. It also
+// gives errors the stack of that call: JavaScript keeps only ten frames, and a method that waits has more of its own.
 
 import { Operator } from '../../lab/api/operator.ts';
 import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
@@ -12,7 +12,7 @@ export interface CallHooks {
   readonly around: <Result>(action: () => Result) => Result;
   readonly onError: (error: ScenarioFailure | Rejection) => void;
   readonly onEnd: () => void;
-  /** The exception: it is called before each of the other calls, with the name of the method. */
+  /** Unlike the other hooks, this one is called before each nested call, with the name of the method. */
   readonly onInnerCall: (method: PropertyKey) => void;
 }
 
@@ -57,7 +57,7 @@ export function withBoundary<Root extends object>(
       get(_, key) {
         const value: unknown = Reflect.get(target, key);
         if (typeof value !== 'function') return isMethodGroup(value) ? guardedPart(value) : value;
-        // A test runner has to recognise its own spy.
+        // Do not wrap a mock function, because the test runner has to recognise its own spy.
         if (key === 'constructor' || 'mock' in value) return value;
         if (!calls.has(value))
           calls.set(

@@ -1,4 +1,5 @@
-// Builds the errors of a created lab. No runner stands between such a lab and its test, so the error has the report.
+// Builds the errors that the lab object of `createLab` throws. A test calls that object directly, with no scenario
+// runner to print a report, so the error's message includes the report.
 
 import {
   AssertionFailure,
@@ -18,7 +19,7 @@ import { causeRows, labReport, quorumRows } from './report.ts';
 export class LabErrors {
   readonly #session: Session;
   readonly #setupLength: number;
-  /** The report of the first violation. The swarm goes on changing, so it is written at once. */
+  /** The report of the first violation. It is built at that moment, because the swarm keeps changing. */
   #report: string | undefined;
   /** Whether the caller has received the failures of the properties in the current world. */
   hasThrown = false;
@@ -35,7 +36,7 @@ export class LabErrors {
           causeRows(session, probed, (known) => causes.add(failure, known, session), failure),
         );
     };
-    // The caller has caught the violations of the former world.
+    // Forget the violations of the replaced world, because the caller has already caught their errors.
     session.onWorldReplaced(() => {
       session.properties.forgetViolations();
       this.#report = undefined;
@@ -53,11 +54,11 @@ export class LabErrors {
     );
   }
 
-  /** Adds the seed and the report to the error of a call, unless the call itself was wrong. */
+  /** Adds the seed and the report to the error of a failed command, wait or assertion, or of a reached limit. */
   complete(error: ScenarioFailure | Rejection): void {
     const session = this.#session;
     if (error instanceof Rejection) {
-      // Tests compare the message with docker's, so the report is its cause.
+      // Put the report in the error's `cause`, because tests compare the message with docker's.
       const text = `at ${session.inspector.time}: the command failed`;
       const cause = new ScenarioFailure(this.#message(text, this.#reportWith(quorumRows(session.swarm))));
       cause.stack = String(cause);
@@ -77,7 +78,7 @@ export class LabErrors {
   #message(text: string, report: string | undefined): string {
     const seeds = this.#session.seeds.join(', cloned with seed ');
     const lines = [masked(`${text} (seed ${seeds})`)].concat(report ?? []);
-    // The report may have been masked earlier, and the values are those of this lab alone.
+    // Add the note about masked values here: the report may have been masked earlier, and each lab has its own values.
     return lines.concat(hasHiddenGuess() ? guessNote : []).join('\n');
   }
 }

@@ -1,5 +1,6 @@
-// The report in the error of a created lab: the cause, the faults in force and the last steps. It simulates no future,
-// because fast-check provokes hundreds of failures while it shrinks. So an outage has only its phases so far.
+// Builds the report in the errors of `createLab`: the cause, the faults in force and the last steps. It does not
+// simulate beyond the failure, because fast-check provokes hundreds of failures while it shrinks. So it describes an
+// outage only up to the present.
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import { formatTime } from '../../lab/base/time.ts';
@@ -38,7 +39,7 @@ const maxServices = 3;
 
 /**
  * Call it at the moment of the failure.
- * @param setupLength the number of journal entries that have formed the swarm
+ * @param setupLength the number of inputs in the world's journal that only set up the swarm
  */
 export function labReport(swarm: Swarm, setupLength: number, causes: readonly Row[]): string {
   const faults = faultTexts(swarm);
@@ -56,16 +57,17 @@ export function labReport(swarm: Swarm, setupLength: number, causes: readonly Ro
   );
 }
 
-/** Docker's message explains a failed command, except for a lost quorum. */
+/** A row that explains a lost quorum, if there is one. Docker's own message explains other failed commands. */
 export function quorumRows(swarm: Swarm): readonly Row[] {
   const cause = quorumCause(swarm);
   return row('state', cause && sentencesOf(cause));
 }
 
 /**
+ * The rows that explain a failure. If its cause is unknown, they describe the state of the services instead.
  * @param probed the condition that was not met, if it is known
- * @param causeOfCondition default: its present cause
- * @param failure the violation, if it is that of a property
+ * @param causeOfCondition finds the cause of that condition. Default: its cause at present
+ * @param failure the violation, if a property has failed
  */
 export function causeRows(
   session: Session,
@@ -84,7 +86,7 @@ export function causeRows(
         ...listRows('outage', outage),
       ];
     }
-    // Nothing ties the state of a service to the failure, so it is not given as the reason.
+    // No cause is known. Label the state of the services as `state`, not as `why`, because it may be unrelated.
     const services = serviceNames(swarm);
     const read = services.filter((name) => reads.includes(name) || name === cause?.service.spec.name);
     const trouble = causeAmong(swarm, services);
@@ -108,7 +110,7 @@ export function causeRows(
 }
 
 /**
- * Undefined if the violation has no outage, or a short one.
+ * The phases of the violation's outage up to the present. Undefined if it has no outage, or a short one.
  * @internal
  */
 export function outageSoFar(
@@ -123,12 +125,15 @@ export function outageSoFar(
 }
 
 function outageLines(outage: OutagePhases | undefined): readonly string[] {
-  // The violation comes a moment after the limit.
+  // Round to whole seconds, because a violation is detected just after the property's limit.
   const seconds = Math.round(outage?.seconds ?? 0);
   return outage ? [`${secondsText(seconds)} so far`, ...phaseLines({ ...outage, seconds })] : [];
 }
 
-/** A function does not say whether it has an upper bound. While a service has extra containers, they are the cause. */
+/**
+ * The cause for a condition that is a function, among the services that it has read. The function may check an upper
+ * bound, so if an updating service has extra containers, those are reported as the cause.
+ */
 function causeOfReads(swarm: Swarm, names: readonly string[]): Cause | undefined {
   const cause = causeAmong(swarm, names);
   if (cause?.kind !== 'updating' || cause.running <= cause.wanted) return cause;

@@ -1,4 +1,5 @@
-// A client as a workload: after the setup, the swarm is served, faults begin, and the user's function or program runs.
+// Runs a Docker client, the user's function or program, as the workload of a test. After the setup, the swarm is served
+// on local ports, the faults begin, and the client runs.
 
 import { setTimeout } from 'node:timers/promises';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -32,7 +33,7 @@ const gracePeriod = 1_000;
 const unfinishedJob =
   'a background job of the setup had not ended by the end of the client, and ran no further command';
 
-/** What the pending and later calls of a client reject with, when the run ends before it. */
+/** The error with which a client's pending and later calls reject, if the run ends before the client does. */
 class RunEnded extends ScenarioFailure {
   /** Undefined if a property has ended the run. */
   readonly failure: WorkloadFailure | undefined;
@@ -52,8 +53,8 @@ export interface ClientRun extends Pick<Execution, 'output' | 'remarks' | 'verif
   /** Resolves when the client has ended. */
   run(server: SwarmServer): Promise<WorkloadFailure | undefined>;
   /**
-   * Called on every way out, while the ports are open. Another swarm might get them, and with them the
-   * client's retries.
+   * Stops the client, however the run ends. It is called before the ports close, because another swarm might then get
+   * those ports and receive the client's retries.
    */
   stop(): Promise<void>;
   /** Called when `run` has found no failure, and the ports are closed. */
@@ -162,7 +163,7 @@ async function call(client: Client, swarm: ServedSwarm): Promise<WorkloadFailure
   }
 }
 
-/** The errors of HTTP clients often have no place in the user's code. */
+/** The source line of an error, or else the last request: the stacks of HTTP clients often lack the user's code. */
 function placeOf(error: unknown, last: ClientRequest | undefined): string {
   const location = userLocation(error instanceof Error ? error.stack : undefined);
   if (location !== undefined) return location;

@@ -1,5 +1,6 @@
-// In manual time, a client's requests would follow each other with no pause at all, which no real client manages. The
-// leader would then still be writing what follows from one request, such as a new service's ports, during the next.
+// Delays a client's request until the leader has made the writes that follow from earlier requests, such as a new
+// service's ports. In manual time (manual-time.ts), no virtual time passes between two requests. Without this delay,
+// requests would overlap those writes, although no real client is that fast.
 
 import { countReachedMembers } from '../../lab/observe/blockers.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -27,7 +28,10 @@ export function afterFollowUps(session: Session, engine: Endpoint): Endpoint {
   };
 }
 
-/** A leader without a quorum cannot finish, and waiting for it would only use up the fault. */
+/**
+ * Whether a leader has a write in flight, and a quorum to commit it. Without a quorum, waiting for the write would only
+ * let the fault's duration pass.
+ */
 function isWriting(swarm: Swarm): boolean {
   return swarm
     .allManagers()

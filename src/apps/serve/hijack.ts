@@ -18,8 +18,8 @@ const windowSize = 65_536;
  */
 const outputDelay = 50;
 /**
- * No delay is long enough on a busy computer. A head that exactly fills Python's read buffer, whose size this is up to
- * Python 3.13, leaves no room for output in it.
+ * The size of Python's read buffer, up to Python 3.13. For Python clients, the head is padded to fill that buffer, so
+ * that no output is read with it. `outputDelay` alone is not enough on a busy computer.
  */
 const pythonBufferSize = 8_192;
 /** Wall-clock milliseconds between the checks of whether a client is still there. */
@@ -49,7 +49,7 @@ export function readUpgradeBody(socket: Duplex, length: number, onBody: (body: s
   socket.on('readable', onReadable).on('end', onEnd);
 }
 
-/** Where the response's body goes. It reaches the socket after `respond`, and is destroyed with it. */
+/** Creates the stream for the response's body. `respond` pipes it to the socket, whose closing destroys it. */
 export function createOutput(socket: Duplex): Duplex {
   const output = new PassThrough();
   socket.on('close', () => output.destroy());
@@ -71,7 +71,7 @@ export function respond(
   const { body } = response;
   if (typeof body === 'string') socket.resume();
   else if (body.stdin !== undefined) forwardInput(socket, output, body.stdin, clockwork);
-  // As without an upgrade, a client that ends its side has left the stream.
+  // Without input to forward, a client that ends its side has left, as on a connection that is not upgraded.
   else if (socket.readableEnded) socket.destroy();
   else socket.resume().on('end', () => socket.destroy());
   const delay = setTimeout(() => output.pipe(socket), response.status === 101 ? outputDelay : 0);
@@ -85,8 +85,9 @@ export function respond(
 }
 
 /**
- * A client that is gone looks like one that has only ended its input, until a write fails. An empty frame finds that
- * out at once. Without frames no byte can be added, and the write fails only after TCP's keep-alive has.
+ * Writes an empty chunk to detect a client that is gone, which otherwise looks as if it had only ended its input.
+ * Writing an empty frame fails at once. A stream without frames allows no extra byte, so there the write fails only
+ * after TCP's keep-alive has failed.
  */
 function probe(socket: Duplex, output: Writable, isFramed: boolean): void {
   const isUnheard = socket.readableEnded || socket.isPaused();

@@ -1,5 +1,5 @@
-// Manual time: a session's virtual time passes only while something needs it, as fast as the simulation goes.
-// Nothing here reads the wall clock, so the same needs in the same order give the same run.
+// Manual time: a session's virtual time passes only while a request, a shell line or a sleep needs it, as fast as the
+// simulation goes. Nothing here reads the wall clock, so the same calls in the same order give the same run.
 
 import { setImmediate } from 'node:timers';
 import type { FiberEnd, FiberHandle } from '../../lab/base/fibers.ts';
@@ -24,7 +24,7 @@ interface Need {
 
 interface RequestNeed extends Need {
   readonly isPassive: () => boolean;
-  /** How much more time may pass for requests alone, in microseconds. */
+  /** The virtual microseconds until this request is dropped. Time that passes for `passUntil` does not count. */
   remaining: number;
 }
 
@@ -91,7 +91,7 @@ export class ManualTime implements FiberRunner {
     };
   }
 
-  /** Lets time pass until `isMet` is true. The caller makes sure that it will be. */
+  /** Lets time pass until `isMet` returns true. The caller must make sure that it eventually does. */
   passUntil(isMet: () => boolean): Promise<void> {
     return new Promise((onMet, abort) => {
       this.#waits.add({ isMet, onMet, abort });
@@ -107,13 +107,15 @@ export class ManualTime implements FiberRunner {
     for (const need of needs) need.abort(reason);
   }
 
-  /** As `abort`, also for all that come later. */
+  /** Like `abort`, but also ends all later requests and waits. */
   stop(reason: unknown): void {
     this.#end ??= { reason };
     this.abort(this.#end.reason);
   }
 
-  /** Even a refusal takes a turn of the event loop, so that a caller that retries for ever cannot block it. */
+  /**
+   * Advances in the next turn of the event loop. Rejections wait too, so that endless retries cannot block the loop.
+   */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -131,7 +133,7 @@ export class ManualTime implements FiberRunner {
   #advance(): void {
     for (let steps = 0; steps < stepsPerTurn; steps++) {
       settle(this.#requests);
-      // The caller of a wait gets its turn before more time passes.
+      // When a wait of `passUntil` ends, yield to its caller before more time passes.
       if (settle(this.#waits) || (steps > 0 && this.#isStepLong())) break;
       if (this.#waits.size > 0) this.#step(this.#session.swarm.world.now + requestLimit);
       else if (!this.#stepForRequests()) return;

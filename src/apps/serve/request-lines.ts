@@ -1,4 +1,4 @@
-// The requests of a test's client as lines of a report, with the faults in their places.
+// Formats the requests of a client under test as lines of a report, with the faults and repairs between them.
 
 import { formatTime } from '../../lab/base/time.ts';
 import type { FaultInjector } from '../../lab/session/faults/injector.ts';
@@ -11,14 +11,14 @@ const maxLines = 30;
 interface Row {
   readonly at: number;
   readonly text: string;
-  /** That of its first request. Absent for a fault or a repair. */
+  /** The number of the row's first request. Absent for a fault or a repair. */
   readonly number?: number;
   count: number;
 }
 
 /**
  * One line for each request, or for several in a row that differ only in their time. Successful pings are left out.
- * @param requests the latest ones
+ * @param requests the latest requests. The log may have dropped earlier ones
  */
 export function requestLines(requests: readonly ClientRequest[], faults: FaultInjector): readonly string[] {
   const total = Math.max(faults.requests.seen.length, requests.length);
@@ -43,7 +43,7 @@ export function requestLines(requests: readonly ClientRequest[], faults: FaultIn
   return total === 0 ? [] : shownLines(rows, Math.max(2, String(total).length));
 }
 
-/** @param width that of the column of numbers */
+/** Formats the rows, and omits those far from any fault and from the end. @param width the width of the numbers */
 function shownLines(rows: readonly Row[], width: number): readonly string[] {
   const faults = rows.flatMap(({ number }, i) => (number === undefined ? i : []));
   const tail = faults.length === 0 || rows.length <= maxLines ? maxLines : context;
@@ -62,7 +62,7 @@ function shownLines(rows: readonly Row[], width: number): readonly string[] {
   return lines;
 }
 
-/** dockerode repeats the body of a request in its query. */
+/** Longer paths are cut, because dockerode repeats the body of a request in its query. */
 const maxPathLength = 100;
 
 function readable(path: string): string {

@@ -1,5 +1,5 @@
-// A session that is served to real clients: its ports, its time and its shell. `startSwarm`, client workloads and
-// `swarmlab serve` differ only in how they begin and end.
+// Serves a session to real Docker clients: it opens the ports, advances virtual time and runs shell lines.
+// `startSwarm`, the tests of clients and `swarmlab serve` all use it.
 
 import { once } from 'node:events';
 import type { Server } from 'node:http';
@@ -29,19 +29,19 @@ import { ShellLines } from './shell-lines.ts';
 import { StallWatch } from './stall-watch.ts';
 
 export interface ServerOptions {
-  /** Default: 0, which is manual time. */
+  /** Virtual seconds per real second. Default: 0, with which time passes only on demand (manual-time.ts). */
   readonly speed?: Speed | undefined;
   /** In manual time, a request does not wait for the leader's follow-up writes. Default: false. */
   readonly backToBack?: boolean | undefined;
   /** What to tell the user of a client that waits while time is manual. */
   readonly stallRemedy?: string;
-  /** Default: the real one. */
+  /** The wall clock. Default: the real clock. */
   readonly wall?: WallClock;
   /** The address to listen on. Default: loopback. */
   readonly host?: string;
   /** Whether each machine has a port of its own. Default: true. */
   readonly hasMachinePorts?: boolean;
-  /** Those of a setup, which keep running while the swarm is served. */
+  /** The background jobs of a setup script, which keep running while the swarm is served. */
   readonly jobs?: BackgroundJobs | undefined;
   /** Called after every step of the simulation. What it throws is a failure of the server. */
   readonly onStep?: () => void;
@@ -56,7 +56,7 @@ export class SwarmServer {
   readonly #host: string;
   readonly #hasMachinePorts: boolean;
   readonly #shell: ShellLines;
-  /** With a pacer, it only skips time for lines and sleeps. */
+  /** Drives time at speed 0. At other speeds `#pacer` does, and this only skips time for shell lines and sleeps. */
   readonly #manualTime: ManualTime;
   readonly #pacer: Pacer | undefined;
   readonly #awaitsFollowUps: boolean;
@@ -172,7 +172,7 @@ export class SwarmServer {
   /** Serves a connection from the namespaces of a confined program, as if it had come to one of the ports. */
   accept(port: number, socket: Socket): void {
     trustedConnections.add(socket);
-    // An exec goes on after the end of its input.
+    // Allow a half-open connection, because an exec continues after the end of its input.
     socket.allowHalfOpen = true;
     if (!this.#servers.get(port)?.emit('connection', socket)) socket.destroy();
   }
@@ -225,7 +225,7 @@ export class SwarmServer {
     await setImmediate();
   }
 
-  /** Adds what manual time does around a request. */
+  /** In manual time, wraps an engine so that requests wait for follow-up writes, and a stalled client is reported. */
   #timed(engine: Endpoint): Endpoint {
     const delayed = this.#awaitsFollowUps ? afterFollowUps(this.#session, engine) : engine;
     return this.#stalls?.watching(delayed) ?? delayed;
@@ -265,7 +265,7 @@ export class SwarmServer {
       return action();
     } finally {
       this.#isInLabCall = false;
-      // A fault ends the requests and streams of its machine.
+      // Poll the fibers, because the call may have injected a fault that ends a machine's requests and streams.
       this.#session.fibers.poll();
       this.#pacer?.calendar.mark();
     }

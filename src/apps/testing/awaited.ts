@@ -5,7 +5,7 @@ import { printErrorOnce } from '../../tools/io/output.ts';
 import { allowToEnd, OwedVerdict } from '../../tools/io/owed-verdicts.ts';
 import { throwMasked } from './error-text.ts';
 
-/** `await`, `catch` and `Promise.all` all call `then` on an instance of a subclass. */
+/** A promise that notices its use: `await`, `catch` and `Promise.all` all call `then` on an instance of a subclass. */
 class WatchedPromise<Result> extends Promise<Result> {
   isUsed = false;
   onUse = (): void => {};
@@ -23,7 +23,7 @@ class WatchedPromise<Result> extends Promise<Result> {
 
 /**
  * Runs a test of the public API. The test file fails unless the result is awaited or the signal is aborted.
- * Masks the hidden values in its error.
+ * Private values in the test's error are masked.
  * @param entry the function that the user has called, and `name` its name
  */
 export function awaitedTest<Result>(
@@ -32,7 +32,7 @@ export function awaitedTest<Result>(
   run: () => Promise<Result>,
   given?: AbortSignal,
 ): WatchedPromise<Result> {
-  // The test itself rejects a signal of the wrong type.
+  // Ignore a signal of the wrong type here. The test reports that mistake when it checks its options.
   const signal = given instanceof AbortSignal ? given : undefined;
   const owed = new OwedVerdict(entry, `there was no verdict from ${name}: add await`);
   let hasEnded = false;
@@ -44,7 +44,8 @@ export function awaitedTest<Result>(
   });
   const promise = new WatchedPromise<Result>((resolve) => {
     const result = verdict.catch(throwMasked);
-    // Without isolation, a forgotten loop of runs would go on in the next test file, and fail that file too.
+    // If the test file has ended already, never settle. Otherwise, in a runner that does not isolate files, a loop of
+    // runs that nobody awaits would continue in the next test file, and fail that file too.
     const settle = (): void => void (owed.isOverdue || resolve(result));
     result.then(settle, settle);
   });
@@ -58,7 +59,7 @@ export function awaitedTest<Result>(
 export function awaitedRun(entry: (...args: never[]) => unknown, run: () => Promise<void>): Promise<void> {
   const running = run();
   const promise = awaitedTest(entry, 'holds(...)', () => running);
-  // If fast-check is still at work, it starts its next run before the timers fire.
+  // Let the test file wait for this run and one more turn of the timers, within which fast-check starts any next run.
   allowToEnd(running.then(yieldToTimers, yieldToTimers));
   // `fc.property` treats the returned promise as a failure without saying why, so print the reason.
   void yieldToTimers().then(

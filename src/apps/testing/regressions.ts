@@ -16,14 +16,14 @@ import type { TestPlan } from './plan-options.ts';
 import type { SetupKeys } from './setup-key.ts';
 import type { PlanCounterexample } from './shrink.ts';
 
-/** The files of one predicate of `holds`. */
+/** The regression files that one call of `holds` reads and writes. */
 export class RegressionFiles {
   /**
-   * The files in which a draft waits for its shrunk counterexample. Their entries stay those from before the draft, so
-   * that the plans which fast-check tries meanwhile do not replay it.
+   * The files that contain a draft: a failed run that is saved before it is shrunk. Each is cached with its entries
+   * from before the draft, so that the plans which fast-check tries meanwhile do not replay the draft.
    */
   readonly #withDrafts = new Map<string, Regressions>();
-  /** Each setup and property gets one draft, as it gets one report. */
+  /** The pairs of a setup and a property that have had a draft. Each pair gets only one, as it gets one report. */
   readonly #drafted = new Set<string>();
   readonly #setups: SetupKeys;
 
@@ -58,7 +58,7 @@ export class RegressionFiles {
       this.#withDrafts.set(keyOf(plan), file);
       file.saveDraft(withSelectors(found, zones, plan.faults.options));
     } catch (error) {
-      // The report says why the file cannot be used.
+      // Ignore an unusable file here. `save` fails in the same way, and the report then shows that error.
       if (!(error instanceof ScenarioFailure)) throw error;
     }
   }

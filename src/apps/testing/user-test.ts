@@ -1,4 +1,5 @@
-// A property test as the test that a fix must pass (tools/diagnosis/user-test.ts).
+// Describes a test of `holds` to the search for a fix, which repeats the test with each candidate fix (see
+// tools/diagnosis/user-test.ts). A plan is one of the runs that the test generates.
 
 import { fromSaved } from '../../tools/campaign/saved.ts';
 import { passTogether, type Replay, replayOf, type UserTest } from '../../tools/diagnosis/user-test.ts';
@@ -23,7 +24,7 @@ export function propertyTest(
   caveats: CaveatOptions,
   generate?: () => Promise<readonly TestPlan[]>,
 ): UserTest {
-  // The option `replay` gives a plan its schedule.
+  // Only the option `replay` gives a plan a fixed schedule, and the test then has just that run.
   const isOneRun = failed.schedule !== undefined;
   return {
     name: isOneRun ? 'this run only' : generate ? 'the same test' : 'this plan and its search only',
@@ -47,7 +48,7 @@ export function propertyTest(
         const run = { seed: saved.seed, faults: fromSaved(saved) };
         await report(plan, await checkDefinition(await subjectOf(plan, changed), run));
       }
-      // The chosen faults come first, because they reject a weak fix sooner than the random ones.
+      // Run the search with chosen faults (systems.ts) before the random faults, because it rejects a weak fix sooner.
       const [systems, search] = [new Systems(new SetupKeys()), new SystemSearch()];
       for (const plan of plans) systems.add(plan);
       for (const system of systems.all)
@@ -59,7 +60,7 @@ export function propertyTest(
       for (const given of plans) {
         const { plan, checked, describe } = await testPlan(given, changed);
         await report(plan, checked);
-        // A command of the plan has failed, and no fault explains that.
+        // Reject the fix if a command of the plan has failed, and no fault explains that.
         if (describe !== undefined && checked.broken === undefined) return false;
       }
       return passTogether(outcomes, plans.some(hasGeneratedFaults), caveats);

@@ -1,4 +1,5 @@
-// The subjects of a replay at one moment, and what has become of its service's data.
+// Chooses the subjects (what the diagram focuses on) while the page replays a trial, which is one failure test of
+// `swarmlab check`. It also finds out where the data of the trial's service is at the moment that is shown.
 
 import type { DiagramSubject } from '../../lab/observe/view-model/subject.ts';
 import type { MachineViewModel, ServiceViewModel } from '../../lab/observe/view-model/view-model.ts';
@@ -12,7 +13,7 @@ export interface ReplayMoment {
   readonly hasHistory: boolean;
 }
 
-/** The first one is captioned, so that is a service that lacks tasks, if any does. */
+/** Services that lack tasks come first, because the diagram's caption describes the first subject. */
 export function replaySubjects(
   { service, route = [], about, loss }: TrialFocus,
   moment: ReplayMoment,
@@ -29,7 +30,7 @@ export function isShort(service: string, { services }: ReplayMoment): boolean {
   return services.some(({ name, running, wanted }) => name === service && running < wanted);
 }
 
-/** Without a volume, the data is in a container, so the containers that have ended are drawn too. */
+/** The subjects for a loss of data. Without a volume, the data is in a container, so ended tasks are drawn too. */
 function dataSubjects(
   service: string,
   { sources }: DataLoss,
@@ -53,7 +54,7 @@ export interface DataState {
   readonly empty: readonly string[];
 }
 
-/** Undefined before the data is written. */
+/** Where the service's data is at this moment. Undefined before the data is written to its volume. */
 export function dataStateOf(
   { sources, at }: DataLoss,
   { now, machines }: ReplayMoment,

@@ -1,14 +1,15 @@
-// When the user replays a finding, or a cell of the failure grid, the page highlights the service that it is about.
+// Describes what the page highlights while it replays a trial: one failure test of `swarmlab check`, which the user
+// opens from a finding or from a cell of the table of results.
 
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 
-/** A stored page may lack the optional fields. */
+/** A page that was stored in the browser may lack the optional fields. */
 export interface TrialFocus {
-  /** The full name of that service. Empty for the swarm itself. */
+  /** The full name of the service to highlight. Empty for the swarm itself. */
   readonly service: string;
-  /** The end of the trial, in microseconds. What follows is the user's own doing. */
+  /** The end of the trial, in microseconds. Any later change is the user's. */
   readonly until: number;
-  /** The full names of the other services that its address needs. */
+  /** The full names of the other services that a request to the tested address needs. */
   readonly route?: Replay['route'];
   /** What to show of the service: its data, its update or its tasks. */
   readonly about?: Replay['about'];

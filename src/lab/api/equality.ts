@@ -10,12 +10,12 @@ export function isDeepEqual(one: unknown, other: unknown): boolean {
   return equals(one, other, [(a, b) => (a === b ? true : undefined), iterableEquality]);
 }
 
-/** On one line. */
+/** Formats a value on one line. */
 export function valueText(value: unknown): string {
   return format(value, { min: true, compareKeys: null });
 }
 
-/** Two values differ. Test runners show a diff of `actual` and `expected`. */
+/** The error of `lab.expectEqual`. Test runners show a diff of its `actual` and `expected`. */
 export class NotEqual extends AssertionFailure {
   readonly actual: unknown;
   readonly expected: unknown;
@@ -34,7 +34,7 @@ function shortText(value: unknown): string {
   return text.length <= maxLength ? text : `${text.slice(0, maxLength)}...`;
 }
 
-/** No lines if each value takes only one, because the message says as much. */
+/** A line diff of the two values. Empty if each value takes only one line, because the message then shows both. */
 export function diffOf({ actual, expected }: NotEqual): readonly string[] {
   const textOf = (value: unknown): string => `${format(value, { printBasicPrototype: false })}\n`;
   const lines = diffLines(textOf(expected), textOf(actual)).flatMap(({ value, added, removed }) =>

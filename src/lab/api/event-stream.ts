@@ -1,7 +1,7 @@
-// Delivers the events of a session to listeners, and keeps the unread ones for `lab.next`.
+// Delivers the events of a session to listeners, and buffers the unread ones for `lab.next`.
 //
-// Events are kept while the caller acts, for example with a command or a fault. A wait drops them, because its caller
-// asks to skip ahead. So most of a run builds no events unless something listens.
+// Events are buffered during an action: a call such as a command or a fault. A wait such as `lab.wait` drops them,
+// because its caller asks to skip ahead. So for most of a run, no events are built unless there is a listener.
 
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -22,19 +22,19 @@ export class EventStream {
   readonly #listeners = new Set<(event: AnyEvent) => void>();
   #changeListeners = 0;
   #isWatching = false;
-  /** The views after the last step; undefined while no `change` event is wanted. */
+  /** The swarm's state after the last step, from which `change` events are derived. Undefined while none is wanted. */
   #snapshot: ViewSnapshot | undefined;
   #marks: ManagerMarks | undefined;
   /** What the outermost call of the lab is doing. */
   #activity: 'acting' | 'waiting' | undefined;
-  #kept: AnyEvent[] = [];
+  #buffer: AnyEvent[] = [];
   #readCount = 0;
-  /** The number of steps of the world at the last `take`; undefined if there was none since the last wait. */
+  /** The world's event count at the last `take`. Undefined if there was no `take` since the buffer was dropped. */
   #readAt: number | undefined;
   #hasOverflowed = false;
   #wasActionLong = false;
 
-  /** @param maxUnread bounds the memory of a program that stops reading */
+  /** @param maxUnread the most events to buffer, which limits the memory if a program stops reading */
   constructor(session: Session, maxUnread = 50_000) {
     this.#session = session;
     this.#maxUnread = maxUnread;
@@ -54,15 +54,15 @@ export class EventStream {
   }
 
   /**
-   * Takes over the unread events of the lab whose world this one has copied.
-   * @throws ScenarioFailure if that lab has a listener, which may be a check
+   * For a cloned lab: takes over the unread events of the original.
+   * @throws ScenarioFailure if the original has a listener, which may be a check that the clone would silently skip
    */
   continueFrom(original: EventStream): void {
     if (original.#listeners.size > 0)
       throw new ScenarioFailure(
         'a clone cannot call the listeners of lab.on, because they would read the original lab: unsubscribe first, and listen in each clone',
       );
-    this.#kept = original.#kept.slice(original.#readCount);
+    this.#buffer = original.#buffer.slice(original.#readCount);
     this.#readAt = original.#readAt;
     this.#hasOverflowed = original.#hasOverflowed;
     this.#wasActionLong = original.#wasActionLong;
@@ -71,7 +71,8 @@ export class EventStream {
   /** Keeps the events that happen during `action`. */
   whileActing<Result>(action: () => Result): Result {
     if (this.#activity !== undefined) return action();
-    // The first `next` after a blocking deployment and a crash is about the crash.
+    // Drop the events of a long action if none was read. After a blocking deployment and a crash, `next` then starts
+    // with the events of the crash.
     if (this.#wasActionLong && this.#readAt === undefined) this.#drop();
     const { world } = this.#session.swarm;
     const start = world.now;
@@ -109,15 +110,15 @@ export class EventStream {
         `lab.next has lost events, because more than ${this.#maxUnread} were unread: use lab.on, or skip them with lab.wait('0s')`,
       );
     }
-    while (this.#readCount < this.#kept.length) {
-      const event = this.#kept[this.#readCount++];
+    while (this.#readCount < this.#buffer.length) {
+      const event = this.#buffer[this.#readCount++];
       if (event !== undefined && isOfKind(event, kind)) return event;
     }
     return undefined;
   }
 
   #drop(): void {
-    this.#kept = [];
+    this.#buffer = [];
     this.#readCount = 0;
     this.#readAt = undefined;
     this.#hasOverflowed = false;
@@ -131,7 +132,9 @@ export class EventStream {
     return this.#isKeeping || this.#changeListeners > 0;
   }
 
-  /** Call it before events become wanted. */
+  /**
+   * Starts watching the world, and takes a snapshot if needed. Call it before the first step whose events are wanted.
+   */
   #prepare(): void {
     const session = this.#session;
     if (this.#wantsChanges) this.#snapshot ??= this.#viewsAfter(undefined, undefined);
@@ -163,20 +166,20 @@ export class EventStream {
     const events =
       before && after && before !== after ? others.concat(changesBetween(before, after)) : others;
     if (events.length > 0 && this.#isKeeping) this.#keep(events);
-    // The copy keeps a listener that another has just added from receiving the same event.
+    // Iterate over a copy, so that a listener that another one has just added does not receive the same event.
     for (const event of events)
       for (const each of [...this.#listeners]) if (this.#listeners.has(each)) each(event);
   }
 
   #keep(events: readonly AnyEvent[]): void {
-    if (this.#kept.length - this.#readCount > this.#maxUnread) {
+    if (this.#buffer.length - this.#readCount > this.#maxUnread) {
       this.#hasOverflowed = this.#readAt !== undefined;
-      this.#readCount = this.#kept.length;
+      this.#readCount = this.#buffer.length;
     }
-    if (2 * this.#readCount > this.#kept.length) {
-      this.#kept = this.#kept.slice(this.#readCount);
+    if (2 * this.#readCount > this.#buffer.length) {
+      this.#buffer = this.#buffer.slice(this.#readCount);
       this.#readCount = 0;
     }
-    for (const event of events) this.#kept.push(event);
+    for (const event of events) this.#buffer.push(event);
   }
 }

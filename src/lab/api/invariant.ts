@@ -1,4 +1,5 @@
-// `lab.invariant`: an `always` property without a time limit, and without an allowance for a start.
+// Implements `lab.invariant`: a check that must pass after every event. Unlike other `always` properties, it allows no
+// outage, and must hold from the moment at which it is stated.
 
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { namesRead } from '../observe/cause/reads.ts';
@@ -14,8 +15,8 @@ import { unhealthyCaveat } from './task-reads.ts';
 
 /**
  * The check of an invariant. It does not compile if it is async, or returns a count or a list.
- * The compiler cannot evaluate `CheckResult` for a type parameter of the caller. So it applies only if the result has a
- * `Member` of a promise, number, string or list.
+ * The compiler cannot evaluate `CheckResult` if the result is a type parameter of the caller. So `CheckResult` applies
+ * only if the result has `then`, `toFixed` or `length`, whose type is inferred as `Member`.
  */
 export type InvariantCheck<Result, Member> =
   // biome-ignore lint/suspicious/noConfusingVoidType: a return type of only `void` would accept every function
@@ -48,7 +49,8 @@ export function invariantProbe(
   /** @returns why the invariant cannot be checked yet */
   const onError = (error: unknown): string | undefined => {
     const { verdict, found } = verdictOfError(error);
-    // Its service may be created later. If that never happens, the invariant is not tested.
+    // Before the first successful check, a failed query is no violation, because the service may be created later. If
+    // that never happens, the invariant is reported as not tested.
     if (isFailedQuery(error) && !wasChecked) return found;
     if (isFailedQuery(error) && swarm.state() === undefined) addCaveat(skippedCaveat(name));
     else {
@@ -82,7 +84,7 @@ export function invariantProbe(
     hasNoStartup: true,
     unavailable: () => {
       let reason: string | undefined;
-      // A check with variables could give another answer if a report asked again at the same moment.
+      // Keep a violation if asked again at the same event, because a check with its own state could answer differently.
       if (violation !== undefined && checkedAt === swarm.world.handled) return undefined;
       [violation, checkedAt] = [undefined, swarm.world.handled];
       reads = namesRead(swarm.world, () => {
@@ -97,14 +99,14 @@ export function invariantProbe(
   };
 }
 
-/** An assertion returns nothing, or in Vitest and Chai an object for further assertions. */
+/** Whether a check's result is that of an assertion: undefined, or in Vitest and Chai an object for chaining. */
 function isResultOfAssertion(result: unknown): boolean {
   return result === undefined || (isRecord(result) && 'assert' in result);
 }
 
 /**
- * A check that asserts returns nothing, and so does a check that lacks its `return`. Only the source tells them apart:
- * the second has a comparison, and nothing that could report its result.
+ * Whether the check seems to lack its `return`: its source has a comparison, and nothing that could report the result.
+ * Only the source can show this, because a check that asserts returns undefined too.
  */
 function onlyCompares(check: (lab: Lab) => unknown): boolean {
   const source = String(check).replace(/^[^{]*?(?:=>|\{)|=>|\/\/.*/g, '');

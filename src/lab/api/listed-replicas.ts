@@ -1,4 +1,5 @@
-// The services whose running replicas or task states a docker command prints. The managers' count can be out of date.
+// Finds the services whose replica counts or task states a docker command prints. Those come from the managers' store
+// and can be out of date, so the caller warns if they include a task that no longer runs.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
@@ -29,15 +30,15 @@ function hasLabel({ labels }: ServiceSpec, label: string): boolean {
 }
 
 interface ListedStates {
-  /** By service. Those that Swarm has given up are included, also if `isFiltered`. */
+  /** The listed tasks, by service. Tasks that Swarm no longer wants to run are included, even if `isFiltered`. */
   readonly tasks: ReadonlyMap<string, readonly TaskView[]>;
-  /** It leaves out the tasks that Swarm has given up. */
+  /** Whether the command lists only tasks whose desired state is `running`. */
   readonly isFiltered: boolean;
-  /** It leaves them out, or tells them from the others. */
+  /** Whether the command has that filter, or prints the desired state. */
   readonly hasDesiredState: boolean;
 }
 
-/** For `service ps`, `stack ps`, `node ps`, and `inspect` of a task. */
+/** The tasks whose states `service ps`, `stack ps`, `node ps` or `inspect` prints. Other commands have none. */
 export function listedStates(words: readonly string[], swarm: Swarm, inspector: Inspector): ListedStates {
   const [group, command] = words;
   const formats = group === 'inspect' ? valuesOf(words, '--format', '-f') : valuesOf(words, '--format');
@@ -82,7 +83,7 @@ function selectedTasks(
   return new Map(found.filter(([, tasks]) => !isOfAnyService || tasks.length > 0));
 }
 
-/** Filters with one key are alternatives. */
+/** Whether `test` accepts any value of the filters with this key. True if there is no such filter. */
 function passesFilter(options: readonly string[], key: string, test: (value: string) => boolean): boolean {
   const values = filterValues(options, key);
   return values.length === 0 || values.some(test);
@@ -108,7 +109,7 @@ function printsReplicas(options: readonly string[]): boolean {
   return valuesOf(options, '--format').every((format) => format.includes('.Replicas') || isWhole(format));
 }
 
-/** Those of `--flag VALUE` and `--flag=VALUE`. */
+/** The values of the flags, written as `--flag VALUE` or `--flag=VALUE`. */
 function valuesOf(options: readonly string[], ...flags: readonly string[]): readonly string[] {
   return options.flatMap((option, i) => {
     if (flags.includes(option)) return options[i + 1] ?? [];

@@ -58,7 +58,7 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
         junitFile?.writeDraft(junitText({ seeds: [failed], cases: [], problems: [] }, replayer.command));
         await printer.begin(failed, replayer);
       };
-      // The time of `--for` belongs to the seeds, and a fix must pass those that there was time for.
+      // With `--for`, the report waits until the end: the time is for running seeds, and a fix must pass all that ran.
       const isTimed = flags.for !== undefined;
       const onFirstFailure = flags.json === true || isTimed ? undefined : beginReport;
       const result = await runSeeds({ ...campaign, runner, onFailure, onFirstFailure }, flags);

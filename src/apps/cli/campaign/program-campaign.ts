@@ -59,7 +59,7 @@ export function programCampaign(
       const { search, guesses } = await prepare(file, { ...flags, command }, stop);
       const options = await caveatOptionsOf(file, flags);
       const found = await runAll(search, flags);
-      // Each run has applied `--strict` itself.
+      // Do not apply `--strict` to the result, because each run has applied it already.
       const result = reviewed(found, caveatsOf(found, guesses), { ...options, strict: false });
       const replayOf = (outcome: ClientOutcome): string => replayLine(file, command, flags, outcome);
       junitFile?.write(junitText(result, replayOf));
@@ -127,7 +127,7 @@ function flagOf(key: string): string {
   return `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
-/** The runs mostly wait for the wall clock, so `--processes` makes several at once in this process. */
+/** Makes all runs. They mostly wait for the wall clock, so `--processes` runs several at once in this process. */
 async function runAll(
   search: ClientSearch,
   { processes = 1, json, faults, bail = false }: ProgramFlags,
@@ -176,7 +176,7 @@ function replayLine(
       .filter((key) => flags[key] === true)
       .map(flagOf),
     ...(seed === '1' ? [] : ['--seeds', seed]),
-    // The schedule of a run lacks the given faults that it never reached.
+    // Prefer the user's `--faults`, because the run's own schedule omits the faults that the run never reached.
     ...['--faults', flags.faults ?? schedule, '--', ...command],
   ]
     .map(quoted)

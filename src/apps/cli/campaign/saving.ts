@@ -1,5 +1,5 @@
-// Chooses what a campaign saves in the file of `--regressions`: a draft as soon as a run has failed, and at the end the
-// shrunk counterexample in its place.
+// Chooses the counterexamples that a campaign saves in the file of `--regressions`. A failed run is saved at once, as a
+// draft. At the end, the shrunk counterexample replaces that draft.
 
 import type { FaultScope } from '../../../lab/setup/layout.ts';
 import { withMeaning } from '../../../tools/campaign/counterexample.ts';
@@ -11,7 +11,7 @@ import { printError } from '../../../tools/io/output.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { stepErrorText } from '../../../tools/run/optional-step.ts';
 
-/** Returns the listener for failed runs. It saves the first run that fails in each way. */
+/** Returns a listener for failed runs, which saves a draft of the first run with each kind of failure. */
 export function draftSaver(regressions: Regressions, scope: FaultScope): (failed: SeedOutcome) => void {
   let firsts: readonly SeedOutcome[] = [];
   return (failed) => {
@@ -24,7 +24,7 @@ export function draftSaver(regressions: Regressions, scope: FaultScope): (failed
   };
 }
 
-/** @param subject the workload, if it is available */
+/** @param subject the workload. If given, each counterexample runs once more, to record what its faults hit */
 export async function counterexamplesToSave(
   failed: readonly SeedOutcome[],
   subject: TestDefinition | undefined,
@@ -44,7 +44,7 @@ export async function counterexamplesToSave(
   return all;
 }
 
-/** Undefined unless the run has a violation, and was not itself a saved counterexample. */
+/** The counterexample of a failed run. Undefined if the run has no violation or no schedule, or is saved already. */
 function unsaved(outcome: SeedOutcome): SavedCounterexample | undefined {
   const { schedule: faults, broken } = outcome;
   if (isSaved(outcome) || faults === undefined || broken?.verdict === 'not tested') return undefined;

@@ -1,5 +1,6 @@
-// Makes the runs of one shard of a campaign or self-test: the saved counterexamples, the cases that the
-// search chooses, and one random run for each seed. With `--json`, it prints a line as each seed ends.
+// Makes the runs of a campaign or self-test, or of one shard (the part that `--shard` selects). In order, these are the
+// saved counterexamples, the cases (runs whose faults the search chooses), and one run with random faults for each
+// seed. With `--json`, it prints a line as each seed ends.
 
 import { count } from '../../../lab/base/wording.ts';
 import { failsInSwarm } from '../../../tools/campaign/first-failures.ts';
@@ -37,7 +38,7 @@ interface SeedSource extends Pick<PreparedCampaign, 'files' | 'record'> {
   readonly coveragePoints?: number;
   /** Called with each failed run, before it is announced. */
   readonly onFailure?: ((outcome: SeedOutcome) => void) | undefined;
-  /** Called with the first failed run that a report would begin with, before the remaining runs. */
+  /** Called with the first violation that is not just the loss of the script's own machine. Later runs wait for it. */
   readonly onFirstFailure?: ((outcome: SeedOutcome) => Promise<void>) | undefined;
 }
 
@@ -54,7 +55,7 @@ export async function runSeeds(
   const seeds = seedsOfShard(requested, shard);
   // A shard without seeds gets no cases either, because a merge would not notice if that shard were missing.
   const caseShards = time === undefined ? Math.min(shard.of, requested.length) : shard.of;
-  // Planning runs up to 100 seeds, which a campaign that bails at one of its first cases does not need.
+  // Planning all cases runs up to 100 seeds. With `--bail`, start with the first cases, since one may end the campaign.
   const plan = bail ? planFirstCases : planCases;
   deferSignals();
   const planning = { randomSeeds: seeds, windows, goesOn: mayContinue };
@@ -129,7 +130,7 @@ export async function runSeeds(
   const notTried = sweep.hasBailed
     ? runsAfter(all, saved.length, time === undefined ? seeds : undefined)
     : undefined;
-  // The case at which the campaign has bailed takes the place of its seed, as it would after the random run.
+  // If `--bail` stopped at a case, report that case as the outcome of its seed, whose random run never started.
   for (const last of sweep.hasBailed ? all.slice(-1) : [])
     if (last.case !== undefined && seeds.includes(last.seed)) {
       const line = { ...last, run: last.seed };
@@ -159,8 +160,9 @@ export async function runSeeds(
 }
 
 /**
+ * Lists the runs that were left out because `--bail` stopped after `outcomes`. Undefined if none was left out.
+ * @param saved the number of saved counterexamples
  * @param seeds undefined with `--for`
- * @returns undefined if the last of these outcomes is that of the last run
  */
 function runsAfter(
   outcomes: readonly SeedOutcome[],

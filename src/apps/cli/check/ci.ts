@@ -1,4 +1,4 @@
-// The reports of a stack check that CI systems read: JUnit XML, SARIF, and the annotations of GitHub Actions.
+// Writes the results of `swarmlab check` for CI systems: JUnit XML, SARIF, and the annotations of GitHub Actions.
 
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import process from 'node:process';
@@ -31,8 +31,8 @@ export class CiReports {
   readonly #print: (line: string) => void;
 
   /**
-   * Replaces the reports of an earlier run at once, because the process may be killed before it has its own.
-   * @param path that of the first stack file
+   * Overwrites the reports of an earlier run at once, so that a killed process does not leave old results behind.
+   * @param path the path of the first stack file
    * @param print prints an annotation
    * @throws ScenarioFailure if a report cannot be written, or would replace a stack file
    */
@@ -53,7 +53,7 @@ export class CiReports {
     this.#write(reportJunit(result, this.#path), problemsOf(result, this.#path, entryPlace));
   }
 
-  /** @param message that of the error, with its place */
+  /** @param message the error's message, including its location */
   writeError(message: string, error: ScenarioFailure): void {
     const file = this.#path;
     const problem =
@@ -71,7 +71,7 @@ export class CiReports {
   }
 }
 
-/** GitHub resolves paths from the root of the checkout, whatever the working directory of the step is. */
+/** The path from the root of the checkout, as GitHub expects it. A path outside the checkout becomes absolute. */
 function inRepository(path: string): string {
   const inside = relative(process.env.GITHUB_WORKSPACE ?? '.', path).split(sep);
   return inside[0] === '..' ? resolve(path) : inside.join('/');

@@ -1,5 +1,5 @@
-// Prints the default report of a stack check. It searches only for the fixes that it can show, and a long check prints
-// its findings first.
+// Prints the default report of `swarmlab check`. The report has a limited number of lines, so fixes are searched only
+// for the findings that it has room for. A long check prints its findings before that search, and the fixes after it.
 
 import type { Group } from '../../../lab/base/groups.ts';
 import { print, printError } from '../../../tools/io/output.ts';
@@ -17,9 +17,9 @@ import {
 } from '../../../tools/stack-check/report/report.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';
 
-/** About half a minute. */
+/** The budget of the search for fixes, in simulated events. It takes about half a minute. */
 const searchEvents = 3_000_000;
-/** The lines that a long check keeps free for its fixes, and the number of causes for which it searches. */
+/** For a long check: the lines reserved for the fixes, and how many causes (groups of findings) get a search. */
 const later = { lines: 12, causes: 2 };
 
 interface ReportJob {

@@ -1,4 +1,5 @@
-// Keeps `--fixed` from replacing another stack, as `swarmlab check --fixed prod.yml stack.yml` would.
+// Keeps `--fixed`, which writes a corrected copy of a stack file, from overwriting another stack, as `swarmlab check
+// --fixed prod.yml stack.yml` would.
 
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -9,7 +10,7 @@ import type { OutputFile } from '../../../tools/io/output-file.ts';
 import { readBytes } from '../../../tools/project/load/files.ts';
 import { namesIn, writtenImage } from '../../../tools/project/load/written.ts';
 
-/** A file with such a name may take the copies of several stacks in turn. */
+/** A file with such a name is meant for fixed copies, so the copy of any stack may overwrite it. */
 const nameOfCopy = /fixed|mended/i;
 
 /** @throws ScenarioFailure unless the target is new, the stack file itself, or like an earlier copy of it */
@@ -27,13 +28,13 @@ export function refuseOtherStack(target: OutputFile, original: Uint8Array): void
   throw target.refusal('that file is not a copy of this stack; name the file to write, such as fixed.yml');
 }
 
-/** Only those with an image, which an override usually lacks. */
+/** The names of the services that have an image. Those of an override file usually have none. */
 function servicesIn(text: string): readonly string[] {
   try {
     const contents = [readYaml(text)];
     return namesIn(contents, 'services').filter((service) => writtenImage(contents, service) !== '');
   } catch (error) {
-    // It throws again unless docker would reject the text.
+    // `failureText` rethrows unexpected errors. A file that docker would reject has no services.
     failureText(error);
     return [];
   }

@@ -1,4 +1,4 @@
-// What a stack check does when it is asked to stop (../ending.ts).
+// Stops `swarmlab check` between two trials (simulated failures) after a signal such as Ctrl-C (see ../ending.ts).
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { count } from '../../../lab/base/wording.ts';
@@ -9,8 +9,8 @@ import type { StackResult } from '../../../tools/stack-check/result.ts';
 import { deferSignals, interruptionText, mayContinue, mayDiagnose } from '../ending.ts';
 
 /**
- * As `checkStack`.
- * @throws ScenarioFailure if it is stopped. It lists the findings so far, without the severities, which need all trials
+ * Calls `checkStack`, and lets a signal stop it.
+ * @throws ScenarioFailure if it is stopped, with the findings so far. They have no severities, which need all trials
  */
 export async function checkUnlessStopped(
   stacks: readonly StackFile[],
@@ -26,7 +26,10 @@ export async function checkUnlessStopped(
 
 export class FixSearchStopped extends Error {}
 
-/** The `mayContinue` of a search for fixes. It throws, because a part of the trials would make any fix look tested. */
+/**
+ * The `mayContinue` callback of the search for fixes. It throws instead of returning false, because a fix that has
+ * passed only some of the trials would otherwise count as tested.
+ */
 export async function continueFixSearch(): Promise<true> {
   if (await mayDiagnose()) return true;
   throw new FixSearchStopped();

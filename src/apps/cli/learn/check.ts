@@ -70,11 +70,13 @@ async function checkFile(
   }
   if (seedsToPlay.length > 0)
     methods.push(`${seedsToPlay.length} ${seedsToPlay.length === 1 ? 'seed' : 'seeds'}`);
-  // The warnings of a run are about numbers without a proof, and the proofs are in the original.
+  // Drop a translation's warnings. They are about numbers that no proof (a block of hidden commands) verifies, and the
+  // proofs are in the original.
   const played = (await playProblems(lesson, seedsToPlay)).filter(
     ({ isWarning }) => !(isTranslation && isWarning),
   );
-  // The clumsy student skips a translation whose original is checked too, because their commands are the same.
+  // `slipProblems` replays the lesson as a student who makes typing mistakes. Skip that after an error, and for a
+  // translation whose original is checked too, because their commands are the same.
   const hasStudent = played.every(({ isWarning }) => isWarning) && !(isTranslation && allFiles.has(original));
   return {
     problems: [...problems, ...played, ...(hasStudent ? await slipProblems(lesson, seeds) : [])],

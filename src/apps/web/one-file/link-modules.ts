@@ -1,5 +1,6 @@
-// Lets the built modules run from blob URLs, against which no relative URL resolves. Import maps would do this, but
-// workers have none. The name of a module ends in a hash, so a search for it finds nothing else.
+// Rewrites the imports of the built modules, so that the playground runs from one HTML file. There the modules have
+// blob URLs, against which no relative URL resolves. An import map would solve that, but workers have none. The name of
+// a module ends in a hash, so the patterns below match nothing else.
 
 const staticImport = /\b(from|import)\s*["']\.\/([\w.-]+-[\w-]{8}\.js)["']/g;
 const dynamicImport = /\bimport\(["'`]\.\/([\w.-]+-[\w-]{8}\.js)["'`]\)/g;
@@ -16,8 +17,8 @@ export function staticImports(code: string): readonly string[] {
 }
 
 /**
- * The URL of a worker's module becomes `asset:NAME`.
- * @param urls of the static imports, by name
+ * Points a module's imports at `urls` and at the global importer. The URL of a worker's module becomes `asset:NAME`.
+ * @param urls the URLs of the static imports, by module name
  */
 export function linked(code: string, urls: ReadonlyMap<string, string>): string {
   return code
@@ -27,8 +28,8 @@ export function linked(code: string, urls: ReadonlyMap<string, string>): string 
 }
 
 /**
- * A module as a function that returns its exports, for a worker that can import nothing. An importer gets their
- * values at that moment, so no module may assign to an export later.
+ * Converts a module to a function that returns its exports, for a worker that cannot import blob URLs. Importers get
+ * copies of the exported values, so no module may assign to an export later.
  */
 export function asFunction(code: string): () => Promise<unknown> {
   const body = code
@@ -43,7 +44,8 @@ export function asFunction(code: string): () => Promise<unknown> {
 }
 
 /**
- * For the build, since a new bundler or import could break the file and leave the served page working.
+ * Checks during the build that all modules can be rewritten. A new bundler or import could otherwise break the HTML
+ * file unnoticed, because the served page would still work.
  * @throws Error if the modules import each other in a cycle, or refer to each other in an unknown way
  */
 export function checkLinkable(modules: ReadonlyMap<string, string>): void {

@@ -1,4 +1,5 @@
-// The page's entry point. The world runs in a worker.
+// The playground's entry point. It starts the worker that runs the simulation, and opens a world: that of a link, the
+// one that the page's file or server offers, the one stored in the browser, or the default.
 
 import type { Frame, ToPage, WorldSource } from '../protocol.ts';
 import { fileStart, readOwnFiles } from './one-file/contents.ts';
@@ -42,7 +43,7 @@ function followLessonLink(): void {
   if (isLessonLink(hash)) withLessons(({ openLink }) => openLink(hash));
 }
 
-/** The world that the one file holds, or that the server names in a data attribute. */
+/** The world that is packed into the page's HTML file, or that the server names in a data attribute. */
 async function givenWorld(
   { open, watched, live, paused }: DOMStringMap,
   hasLink: boolean,
@@ -50,7 +51,7 @@ async function givenWorld(
   const packed = await fileStart();
   if (packed !== undefined && 'world' in packed)
     return { world: { kind: 'file', ...packed.world }, speed: packed.isPaused ? 0 : pace.value };
-  // After a reload, the address has the step that the learner has reached.
+  // Open the packed lesson, unless the address has a link. After a reload, that link has the step the learner reached.
   if (packed !== undefined && !hasLink && !isLessonLink(location.hash))
     history.replaceState(null, '', packed.lesson);
   const speed = paused === undefined ? pace.value : 0;
@@ -66,8 +67,8 @@ async function givenWorld(
 }
 
 /**
- * Opens the stored world where the user has left it, or else the default one.
- * @returns its `workedAt`. A new swarm counts as work if it takes the place of one that did not open
+ * Opens the stored world where the user has left it, or else the default world.
+ * @returns when the user last changed it, or 0. If a new swarm replaces a world that did not open, the current time
  */
 async function restore(stored: RestoredWorld | undefined): Promise<number> {
   if (isFreshStart()) return await startAgain();
@@ -79,7 +80,7 @@ async function restore(stored: RestoredWorld | undefined): Promise<number> {
   const world: WorldSource =
     stored === undefined ? firstWorld : { kind: 'file', name: 'page', text: stored.text };
   if (!(await openWorld(world, isReload ? 0 : pace.value))) return await startAgain();
-  // A reload starts from this world anyway.
+  // Do not record the opening of this world as an unsaved change, because a reload starts from it anyway.
   forReload.unsaved = forReload.unsaved.filter(({ message }) => message.kind !== 'begin');
   if (isReload) {
     repeatChanges(unsaved.filter(({ serial }) => serial > (stored?.at ?? 0)));
@@ -102,12 +103,12 @@ async function play(root: HTMLElement): Promise<void> {
   tell({ kind: 'slow-elections', on: slowElections.value });
   const linked = takeLink();
   const isLive = linked === undefined && root.dataset.live !== undefined;
-  // A frame shares the storage of its tab, so an embedded link must leave that alone.
+  // Store neither a server's live world nor a link that is opened in an iframe, which shares the storage of its tab.
   const isStored = !isLive && (linked === undefined || self === top);
   let isOpen = false;
   addEventListener('pagehide', () => {
     if (!isStored) return;
-    // A reload while the world is opening passes on what the previous page has left.
+    // If the world is still opening, pass on the place and the changes that the previous page load left.
     if (isOpen) forReload.place = currentPlace();
     else
       Object.assign(forReload, {

@@ -1,4 +1,5 @@
-// The branches of the page, and which branch and moment are shown.
+// Holds the page's branches, and which branch and moment are shown. A branch is one run of the simulation. A command
+// that is typed in the past starts a new branch from that moment.
 
 import { messageChange } from '../../../lab/observe/raft/messages.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -69,7 +70,7 @@ export class Branches {
     this.#past = to >= this.run.now ? undefined : viewAt(this.run, Math.max(0, to));
   }
 
-  /** Stays at this moment while the run continues. */
+  /** Keeps showing the current moment while the run continues. */
   freeze(): void {
     this.#past = viewAt(this.run, this.now);
   }
@@ -110,11 +111,11 @@ export class Branches {
       return;
     }
     await run.advance(run.now + minute, () => !hasChanged());
-    // A replay types a line after all events of its moment.
+    // Finish all events of this moment, because a replay would type a line only after them.
     await run.advance(run.now);
   }
 
-  /** A run of its own that ends at the moment that is shown, with the shells and files of that moment. */
+  /** Replays `of` as a separate run that ends at the moment that is shown, with the shells and files of that moment. */
   async replayToNow(of = this.run): Promise<Run> {
     if (this.#replay?.of !== of || this.#replay.run.now !== this.now)
       this.#replay = { of, run: await sameUntil(of, this.now) };

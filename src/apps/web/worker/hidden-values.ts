@@ -1,4 +1,5 @@
-// A slide is projected, so it hides what a report hides, even where the page is not shared. Loaded on demand.
+// Masks private values, such as secrets, in the presentation of a run. Its slides may be projected, so they hide the
+// same values as a report does, even if the page is not shared. This module is loaded on demand.
 
 import { maskedTexts, separateValues } from '../../../tools/io/hiding/masks.ts';
 import { hidePastValuesIn } from '../../../tools/io/hiding/watch.ts';
@@ -7,10 +8,10 @@ import type { PageBranch } from './worlds.ts';
 
 type Presented = Pick<PageBranch, 'run' | 'narration'>;
 
-/** Runs code whose masks hide the values that a branch has used so far. */
+/** Returns a function that runs a callback, within which masking hides the private values that the branch has used. */
 export function valuesOf({ run, narration }: Presented): ReturnType<typeof separateValues> {
-  const told = narration?.chapters.flatMap(({ entries }) => entries) ?? [];
-  const lines = [...told, ...run.timeline.marks.timelineEvents].flatMap((each) =>
+  const chapterEntries = narration?.chapters.flatMap(({ entries }) => entries) ?? [];
+  const lines = [...chapterEntries, ...run.timeline.marks.timelineEvents].flatMap((each) =>
     'line' in each ? each.line : [],
   );
   const withValues = separateValues();

@@ -6,8 +6,8 @@ import { type Run, runsAnywhere } from './run.ts';
 export type Line = Extract<ToWorker, { readonly kind: 'line' }>;
 
 /**
- * The machine at which to type a line: the first idle one of those that it names, or else the requested one.
- * In the past, every prompt looks idle, so a line that runs anywhere also leaves a busy terminal alone.
+ * Chooses the terminal for a line: the first idle one among `machine` and `others`, or else `machine`. In the past, the
+ * page shows every terminal as idle. So a line that does the same at every terminal may then go to any idle machine.
  */
 export function machineFor(run: Run, { machine, text, others = [] }: Line, isPresent: boolean): string {
   const rest = !isPresent && runsAnywhere.test(text) ? run.swarm.machines.map(({ name }) => name) : [];

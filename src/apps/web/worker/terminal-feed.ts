@@ -8,7 +8,7 @@ export class TerminalFeed {
   #run: Run | undefined;
   /** How much of each machine's transcript the page shows. */
   readonly #offsets = new Map<string, number>();
-  /** Machines whose screens also show output that is not in the transcript. */
+  /** Machines whose screens also show the output of a query: a read-only command in the past, which is not recorded. */
   readonly #withQueries = new Set<string>();
   readonly #prompts = new Map<string, string | undefined>();
   #files: readonly UserFile[] = [];
@@ -30,7 +30,7 @@ export class TerminalFeed {
       this.#post({ kind: 'output', machine, text: transcript.slice(all ? 0 : from, to), all });
     }
     for (const { name: machine } of run.swarm.machines) {
-      // The past always accepts a command.
+      // In the past, always show a prompt, because the user can type a command there even if the terminal was busy.
       const prompt = now < run.now ? run.shellPromptAt(machine, now) : run.terminals.promptOf(machine);
       if (this.#prompts.has(machine) && this.#prompts.get(machine) === prompt) continue;
       this.#prompts.set(machine, prompt);
@@ -44,13 +44,13 @@ export class TerminalFeed {
     this.#post({ kind: 'files', files });
   }
 
-  /** Shows output that belongs only to the moment that is shown. */
+  /** Shows the output of a query, which is valid only for the moment that is shown. */
   showQuery(machine: string, text: string): void {
     this.#withQueries.add(machine);
     this.#post({ kind: 'output', machine, text, all: false });
   }
 
-  /** Removes that output. `update` redraws the screens. */
+  /** Clears the screens that show the output of queries. The next `update` redraws them. */
   dropQueries(): void {
     for (const machine of this.#withQueries) this.#clear(machine);
   }

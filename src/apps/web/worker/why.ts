@@ -23,7 +23,7 @@ export interface ExplainRequest {
 }
 
 /** The explainer thread's response. `refused` is an error for the user, and `broken` a bug in swarmlab. */
-export type Finding = { readonly id: number } & (
+export type ExplainResponse = { readonly id: number } & (
   | { readonly explanation: PageExplanation }
   | { readonly refused: string }
   | { readonly broken: string }
@@ -48,12 +48,12 @@ export interface Thread {
  * Explains in another thread.
  * @param start starts the thread at the first request, with a callback for its responses
  */
-export function whyThere(start: (onResponse: (response: Finding) => void) => Thread): Why {
-  const waiting = new Map<number, (response: Finding) => void>();
+export function whyThere(start: (onResponse: (response: ExplainResponse) => void) => Thread): Why {
+  const waiting = new Map<number, (response: ExplainResponse) => void>();
   let lastId = 0;
   let sentOrigin: ReplayableRun['origin'];
   let thread: Thread | undefined;
-  const onResponse = (response: Finding): void => {
+  const onResponse = (response: ExplainResponse): void => {
     waiting.get(response.id)?.(response);
     waiting.delete(response.id);
   };
@@ -75,7 +75,7 @@ export function whyThere(start: (onResponse: (response: Finding) => void) => Thr
     sentOrigin = origin;
     thread ??= start(onResponse);
     thread.postMessage(request);
-    const response = await new Promise<Finding>((resolve) => waiting.set(request.id, resolve));
+    const response = await new Promise<ExplainResponse>((resolve) => waiting.set(request.id, resolve));
     if ('refused' in response) throw new ScenarioFailure(response.refused);
     if ('broken' in response) throw new Error(response.broken);
     return response.explanation;
@@ -88,7 +88,7 @@ export class Explainer {
   /** Caches the last record, because the next request is usually about the same moment. */
   #last: { readonly key: string; readonly record: RunRecord } | undefined;
 
-  answer({ id, subject, run }: ExplainRequest): Finding {
+  answer({ id, subject, run }: ExplainRequest): ExplainResponse {
     try {
       if (run.origin !== 'as before') this.#origin = run.origin;
       return {

@@ -5,7 +5,7 @@ import type { ToPage, ToWorker } from '../protocol.ts';
 import { type FromRecorder, type ListedScenario, recorderName } from '../scenario-protocol.ts';
 import { bugText } from './bug-text.ts';
 import type { Playground } from './playground.ts';
-import type { ExplainRequest, Finding, Thread } from './why.ts';
+import type { ExplainRequest, ExplainResponse, Thread } from './why.ts';
 
 /** The time after which a turn yields to the page's messages, in milliseconds. */
 const turnBudget = 14;
@@ -25,9 +25,9 @@ function post(message: ToPage): void {
 /** The name of the worker that computes explanations. It runs this same file, so nothing more is downloaded. */
 const explainerName = 'explainer';
 
-function startExplainer(hear: (finding: Finding) => void): Thread {
+function startExplainer(onResponse: (response: ExplainResponse) => void): Thread {
   const thread = new Worker(self.location.href, { type: 'module', name: explainerName });
-  thread.addEventListener('message', ({ data }: MessageEvent<Finding>) => hear(data));
+  thread.addEventListener('message', ({ data }: MessageEvent<ExplainResponse>) => onResponse(data));
   return thread;
 }
 

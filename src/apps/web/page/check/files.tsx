@@ -1,4 +1,5 @@
-// The files of the stack check, with its fixes. They are copies, which the user can edit and download.
+// Shows the files that the playground's `swarmlab check` dialog has tested, with the fixes that the user has applied.
+// They are copies, which the user can edit and download.
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -44,7 +45,7 @@ export function Files({ check }: { readonly check: Check }): JSX.Element | null 
           onClick={async () => {
             checkDialog.value = 'closed';
             await leaveReplay();
-            // If the check has started from the page's file, this is a later version of it.
+            // If the playground's saved file is a version of this copy, open the copy as an edit of that file.
             const versions = [...request.files, ...applied.flatMap(({ before }) => before)];
             const isOwn = versions.some((each) => each.name === file.name && isSaved(each));
             draft.value = { name, text: file.text, ...(isOwn && { of: name }) };

@@ -1,4 +1,5 @@
-// A table of the stack check. Each cell that has a trial is a button that plays it.
+// A table with the results of `swarmlab check`: a row for each service or address, and a column for each kind of
+// failure. A cell is a button that replays its trial (the simulated failure), if it has one.
 
 import type { JSX } from 'preact';
 import type { Column, Grid, GridRow, GridTable } from '../../../../tools/stack-check/grid/grid.ts';
@@ -8,7 +9,9 @@ import { play } from './run.ts';
 
 type Tone = 'error' | 'warning' | 'down' | 'expected' | 'held' | 'untested' | 'none';
 
-/** Colour is never the only sign. A tick means that nothing failed, so an expected outage has none. */
+/**
+ * Symbols, so that no result depends on colour alone. A tick means that nothing failed, so an expected outage has none.
+ */
 const signs: Readonly<Record<Tone, string>> = {
   error: '✕',
   warning: '✕',
@@ -99,7 +102,7 @@ export function Table({ title, hint, table: { columns, rows }, isRunning }: Tabl
   );
 }
 
-/** It stays in sight while the cells scroll. */
+/** The number of a row's cells with an error or a warning. It stays in view while the cells scroll. */
 function RedCells({ row: { cells } }: { readonly row: GridRow }): JSX.Element | null {
   const { length } = cells.filter((cell) => cell?.severity === 'error' || cell?.severity === 'warning');
   if (length === 0) return null;
@@ -157,7 +160,9 @@ function Cell({ row, column: { group, machine }, cell: known, isRunning }: CellP
   );
 }
 
-/** The length of an outage does not make it a finding, so a finding does not start with it. */
+/**
+ * The main text of a cell. An outage with a finding is labelled as avoidable, because its length is not the problem.
+ */
 function outcomeOf({ state, seconds, isSpan, severity }: GridCell): string {
   const t = texts.value.check;
   if (state !== 'down for a time') return t.states[state];

@@ -1,4 +1,4 @@
-// What the managers say, or have last recorded if Docker would refuse to ask them.
+// Words a node's status in the managers' store. Without a leader and a quorum, it is labelled as last recorded.
 
 import { computed } from '@preact/signals';
 import { hasQuorum, type MachineViewModel } from '../../../../lab/observe/view-model/view-model.ts';

@@ -24,7 +24,7 @@ export function isCrossedOut(state: ManagerState): boolean {
   return state === 'off' || state === 'stopped' || state === 'left';
 }
 
-/** How long the log points at the place of discarded entries. */
+/** How long the place of discarded entries stays highlighted, in virtual time. */
 const discardShown = 60 * second;
 
 function discardIn({ managers }: SwarmView): Discard | undefined {
@@ -51,7 +51,7 @@ function conflictIn({ managers, log }: SwarmView): Conflict | undefined {
 interface LogProps extends SwarmProps {
   /** Adds the leader's match and next index of each follower. */
   readonly showsProgress?: boolean;
-  /** The index of a subject. The legend then has only what is drawn. */
+  /** The index of the entry to highlight. If it is set, the legend lists only the states that are drawn. */
   readonly marked?: number;
 }
 
@@ -179,7 +179,7 @@ interface CellProps {
   /** The terms in the table, in order. */
   readonly terms: readonly number[];
   readonly isMarked: boolean;
-  /** What the entry has replaced. */
+  /** The discarded entries that this entry has replaced, if any. */
   readonly discard: Discard | undefined;
 }
 
@@ -220,7 +220,7 @@ function summaryLines({ subject, change }: EntrySummary): readonly string[] {
   return subject === undefined ? [word] : [subject, word];
 }
 
-/** One sentence about what is worth seeing here now. */
+/** One sentence about the most notable thing in the logs, such as a conflict or a lagging follower. */
 export function LogNote({ swarm }: SwarmProps): JSX.Element {
   return <p class="log-note">{noteOf(swarm)}</p>;
 }
@@ -238,7 +238,7 @@ function noteOf(swarm: SwarmView): string {
   const unaware = managers.find(
     ({ state, copies }) => !isCrossedOut(state) && copies.some((copy) => copy.state === 'unconfirmed'),
   );
-  // Under a leader, that lasts for one message.
+  // Mention an unconfirmed entry only without a leader. With one, the next message confirms the entry.
   if (unaware !== undefined && !managers.some(({ state }) => state === 'leads'))
     return t.noteUnconfirmed(unaware.name);
   const cut = machines.value.find(

@@ -7,9 +7,9 @@ import { namedClass } from '../state/lesson.ts';
 import { texts } from '../texts/texts.ts';
 
 const kinds = ['network', 'config', 'secret'] as const;
-/** Of one kind. */
+/** The most objects of one kind that are listed. */
 const maxObjects = 4;
-/** With more users than this in all, there is room only for their number. */
+/** If services use the objects more often than this in total, each object shows only its number of users. */
 const maxUsers = 6;
 
 export function Objects({ objects }: { readonly objects: readonly ObjectViewModel[] }): JSX.Element {

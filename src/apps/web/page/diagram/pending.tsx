@@ -13,7 +13,7 @@ import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { TaskCard } from './task-card.tsx';
 
-/** Every task is pending for some milliseconds. From this speed on, showing that would only make the page jump. */
+/** From this speed on, briefly pending tasks are hidden. Every task is pending at first, so the page would jump. */
 const fast = 0.1;
 
 export function Pending({ swarm }: { readonly swarm: SwarmView }): JSX.Element | null {
@@ -48,7 +48,7 @@ function Row({
   readonly tasks: readonly TaskViewModel[];
 }): JSX.Element {
   const t = texts.value;
-  // A step names its tasks, so more of them are drawn.
+  // Draw more cards while a step of a lesson or presentation is shown, because its text names the tasks.
   const maxCards = stepSubjects.value === undefined ? 4 : 12;
   const more = Math.max(0, tasks.length - maxCards) + (service.unlisted ?? 0);
   return (

@@ -1,4 +1,4 @@
-// Loads the editor when a file is first opened. The stack check starts there, and comes with it.
+// Shows the file editor or the dialog of `swarmlab check`. Their code is loaded when either is first opened.
 
 import { signal, useSignalEffect } from '@preact/signals';
 import type { JSX } from 'preact';

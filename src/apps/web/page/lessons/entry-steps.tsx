@@ -1,4 +1,5 @@
-// Follows the log entry of the learner's command in slow motion, after a lesson step whose subject is `entry`.
+// After a lesson step about a Raft log entry, replays in slow motion how the entry of the learner's command was
+// replicated. The replay has steps of its own, each with one sentence.
 
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
@@ -10,12 +11,12 @@ import { ask } from '../state/worker-link.ts';
 import { branches, now, shown } from '../state/world.ts';
 import type { StepProps } from './blocks.tsx';
 
-/** How long each step stays when they play by themselves, in milliseconds. */
+/** How long each step is shown during automatic playback, in milliseconds. */
 const readingTime = 4_000;
 
 export function EntrySteps({ view: { state }, section }: StepProps): JSX.Element | null {
   const [main] = section.subjects;
-  // The answer to a question has its own moment.
+  // Skip the replay after a graded question, because the page then shows the moment that proves the answer.
   const isWanted = main?.kind === 'entry' && main.name === '' && state.grade === undefined;
   return isWanted && branches.value[shown.value]?.isLesson ? <Steps since={state.startedAt} /> : null;
 }
@@ -33,7 +34,7 @@ function Steps({ since }: { readonly since: number }): JSX.Element | null {
     const step = steps[index];
     if (!isPlaying || step === undefined || index + 1 === steps.length) return undefined;
     const timer = setTimeout(() => {
-      // The learner may have moved to another moment.
+      // Continue only if the learner has not moved to another moment meanwhile.
       if (now.peek() === step.at) go(index + 1, true);
     }, readingTime);
     return () => clearTimeout(timer);

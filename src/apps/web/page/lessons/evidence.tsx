@@ -1,4 +1,4 @@
-// What follows the verdict of a step: the reason, and the evidence for it.
+// The end of a lesson step: the text that explains its result, and the command output and events that support it.
 
 import type { JSX } from 'preact';
 import { type CommandBlock, commandBlocks } from '../../../../tools/lessons/lesson.ts';
@@ -10,7 +10,7 @@ import { Blocks, outputOf, type StepProps } from './blocks.tsx';
 import { EntrySteps } from './entry-steps.tsx';
 import { words } from './words.ts';
 
-/** The output of commands is folded after a prediction. Events always are. */
+/** Events are always in a collapsed section. So is the output of commands, if the step has a graded question. */
 export function Reason(step: StepProps): JSX.Element {
   const w = words.value;
   const { grade } = step.view.state;
@@ -45,7 +45,7 @@ export function Reason(step: StepProps): JSX.Element {
 /** What `lab explain` appends to an event: the kind of cause, such as `[fault]`, and the ID of a rule. */
 const tags = / ?\[[\p{L}\d ,-]+\]/gu;
 
-/** Each links to its moment. */
+/** A list of events, each with a button that moves the timeline to its time. */
 function Moments({ moments }: { readonly moments: readonly Moment[] }): JSX.Element {
   const w = words.value;
   return (

@@ -1,4 +1,5 @@
-// A teacher's lessons: those of the one file, and those that were opened from this computer or from a link.
+// Lessons that a teacher has written, as opposed to those of the course. They are opened from this computer or from a
+// link, or are packed into the "one file": the playground saved as a single HTML file.
 
 import { computed, signal } from '@preact/signals';
 import { fileText } from '../../../../lab/base/file-text.ts';
@@ -19,7 +20,7 @@ interface ListedLesson extends OwnLesson {
 
 const opened = signal<readonly ListedLesson[]>([]);
 
-/** In the page's language, where a lesson has it. */
+/** All of the teacher's lessons. A packed lesson is in the page's language if it has that translation. */
 export const ownLessons = computed((): readonly ListedLesson[] => [
   ...ownFiles.value.lessons.map((lesson) => ({
     ...lesson,
@@ -39,12 +40,12 @@ export function isPacked(name: string): boolean {
   return ownFiles.value.lessons.some((lesson) => lesson.name === name);
 }
 
-/** The lessons for a new one file. */
+/** The lessons to pack when the page is saved as one file. */
 export function lessonsToPack(): readonly OwnLesson[] {
   return [...ownFiles.value.lessons, ...opened.value.map(({ source, ...lesson }) => lesson)];
 }
 
-/** The same link within that file, which has every lesson under its name. */
+/** Rewrites a link to a lesson for use in the one file, where each lesson is packed under its name. */
 export function linkInFile(text: string): string {
   const { lesson, data, ...place } = readFragment(text);
   const own = opened.value.find(({ source }) => source.lesson === lesson && source.data === data);

@@ -1,4 +1,5 @@
-// Opens lessons, and keeps the progress, the language and the highlights in step with the open one.
+// Opens lessons, and updates the saved progress, the translation and the diagram's highlights as the open lesson
+// changes. A lesson belongs to the included course, or is a teacher's own (own-lesson.ts).
 
 import { computed, effect, signal } from '@preact/signals';
 import { packText } from '../../../../lab/session/plan/link.ts';
@@ -34,7 +35,7 @@ import { type LessonLink, linkFragment } from './link.ts';
 import { isPacked, type LessonSource, listLesson, ownLessons } from './own-lesson.ts';
 import { progress, updateProgress } from './progress.ts';
 
-/** In the page's language; empty until it is loaded. */
+/** The lessons of the course in the page's language. Empty until they are loaded. */
 export const course = signal<readonly CourseLesson[]>([]);
 /** The worker is replaying a lesson up to a step. */
 export const isPreparing = signal(false);
@@ -104,12 +105,15 @@ export function openAs(
 
 /** Opens a teacher's lesson from this computer. Its link holds its text. */
 export async function openFile(file: UserFile): Promise<void> {
-  // The worker rejects a text that is too long for this.
+  // Ignore a text that is too long for a link, because the worker rejects that lesson anyway.
   const data = await packText(file.text).catch(() => '');
   await replace(() => inPlaceOfLesson(() => openOwn(file, { lesson: 'text', data })));
 }
 
-/** Another lesson discards the learner's commands in a step that is not done. A test keeps them, and its answers. */
+/**
+ * Prepares to replace the open lesson. That counts as a loss of work if the learner has run commands of their own in an
+ * unfinished step. It does not in the final test, which keeps the commands and answers.
+ */
 export function inPlaceOfLesson(apply: () => void): Replacement {
   const view = lessonView.value;
   const hasWork = view?.hasDetour === true && view.state.phase === 'working' && !view.isTest;
@@ -121,7 +125,7 @@ const unlisted = new Map<string, UserFile & { readonly source: LessonSource }>()
 /** The name of the teacher's lesson that was last sent to the worker, until the worker has answered. */
 let awaited: string | undefined;
 
-/** A link without a step opens the lesson where the learner left it. */
+/** Opens a teacher's lesson at the link's step, or else where the learner left it. */
 export function openOwn(file: UserFile, { position, seed, ...source }: LessonLink): void {
   let { name } = file;
   while (isPacked(name)) name = `./${name}`;
@@ -131,7 +135,7 @@ export function openOwn(file: UserFile, { position, seed, ...source }: LessonLin
   openLesson({ ...file, name }, position ?? { step: step - 1 }, seed);
 }
 
-/** A lesson of the course, or a teacher's. `key` is the name of its progress, if that is not `name`. */
+/** A lesson of the course, or a teacher's. Its progress is stored under `key`, or else under `name`. */
 export type Resumable = UserFile &
   Partial<Pick<OwnLesson, 'key' | 'seed'>> & { readonly title: string; readonly isExercise?: boolean };
 
@@ -200,7 +204,7 @@ effect(() => {
   if (machine.value !== undefined) terminal.value = machine.value;
 });
 
-/** A string, so that the diagram is redrawn only when the names change. */
+/** The names to highlight, joined into a string so that the diagram is redrawn only when they change. */
 const names = computed(() => (lessonView.value === undefined ? '' : namesIn(lessonView.value).join(' ')));
 effect(() => {
   namedInLesson.value = new Set(names.value.split(' '));
@@ -210,7 +214,7 @@ effect(() => {
   forReload.lesson = lessonView.value?.record;
 });
 
-// A repair or a task is done in the terminal, which on a phone hides the lesson.
+// Show the lesson again once its repair or checklist is done, because on a phone the terminal hides the lesson.
 const isSolved = computed(() => {
   const view = lessonView.value;
   return view?.state.phase === 'done' && (view.isRepair || view.checklist !== undefined);
@@ -219,7 +223,7 @@ effect(() => {
   if (isSolved.value) showLessons();
 });
 
-// Once a lesson is over, the learner may share its swarm.
+// During a lesson, "Share" copies the link to the lesson. Once the lesson is over, it shares the swarm instead.
 effect(() => {
   const view = lessonView.value;
   const isOver = view?.state.phase === 'done' && isLastStep(view);
@@ -257,11 +261,11 @@ function namesIn({ lesson, state }: LessonView): readonly string[] {
     return section.subjects.flatMap(({ kind, name }) => (kind === 'node' ? name : []));
   const blocks = state.phase === 'working' || state.phase === 'differs' ? section.before : section.after;
   const prose = blocks.flatMap((block) => (block.kind === 'prose' ? [block.prose] : []));
-  return inlinesIn([{ kind: 'paragraph', content: section.title }, ...prose]).flatMap(wordsOf);
+  return inlinesIn([{ kind: 'paragraph', content: section.title }, ...prose]).flatMap(possibleNamesIn);
 }
 
-/** Outside of code, only a word that ends in a number counts: `web.1` is a name, and "web" may not be. */
-function wordsOf(inline: Inline): readonly string[] {
+/** The words that may be names. Outside of code, only a word that ends in a digit counts, such as `web.1`. */
+function possibleNamesIn(inline: Inline): readonly string[] {
   if ('content' in inline) return [];
   const words = inline.text.match(/\w(?:[\w.-]*\w)?/g) ?? [];
   return inline.kind === 'code' ? words : words.filter((word) => /\d$/.test(word));

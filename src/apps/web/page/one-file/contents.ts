@@ -1,4 +1,4 @@
-// Reads the data that the page has when it runs as one file.
+// Reads the data that is embedded in the page if the playground was saved as one HTML file (../../one-file/format.ts).
 
 import { signal } from '@preact/signals';
 import {
@@ -10,7 +10,7 @@ import {
   type OwnFiles,
 } from '../../one-file/format.ts';
 
-/** Undefined in the served page. */
+/** The text of one embedded part. Undefined if the page comes from a server, or lacks that part. */
 export function embedded(part: keyof typeof dataIds): string | undefined {
   return document.getElementById(dataIds[part])?.textContent ?? undefined;
 }
@@ -32,7 +32,7 @@ export async function fileStart(): Promise<FileStart | undefined> {
   return data === undefined ? undefined : JSON.parse(await decompress(data));
 }
 
-/** The served page downloads its own files. Rejects if that fails. */
+/** The page's own code as an archive. A served page downloads its files for this, and rejects if that fails. */
 export async function ownArchive(): Promise<Archive> {
   const text = embedded('archive');
   if (text !== undefined) return JSON.parse(text);

@@ -31,10 +31,10 @@ const entries = computed(() =>
 );
 const pastEntries = computed(() => entries.value.filter(({ at }) => at <= now.value).length);
 
-/** The nodes of `lab.raft`. Before the first chapter, they are those of that chapter. */
+/** The logs of the standalone Raft nodes (`lab.raft`) in the current chapter, or in the first if none has begun. */
 export const harnessLogs = computed(() => (chapter.value ?? narration.value?.chapters[0])?.logs);
 
-/** Takes the place of the swarm, which such a chapter is not about. */
+/** Draws those logs in place of the swarm, which plays no part in such a chapter. */
 export function HarnessLogs(): JSX.Element {
   const t = texts.value.scenarios;
   const {
@@ -122,7 +122,7 @@ export function ChapterCard(): JSX.Element | null {
   );
 }
 
-/** Shown on a branch on which the user has taken over. */
+/** A button that returns to the scenario, shown on a branch that the user's own commands have split off from it. */
 function BackToScenario(): JSX.Element | null {
   const { parted } = branches.value[shown.value] ?? {};
   const original = parted && branches.value[parted.from]?.narration;

@@ -1,4 +1,5 @@
-// Elections and replication: the ring of managers, the end of each log, the messages, and the sides of a partition.
+// Draws a step of the presentation (a run shown as slides) that is about an election or log replication: the ring of
+// managers, the end of each log, the messages, and the sides of a partition.
 
 import type { JSX } from 'preact';
 import { logEndOf } from '../../../../lab/observe/view-model/log-end.ts';
@@ -26,7 +27,7 @@ export function Replication(props: Props): JSX.Element {
   });
   const walls = new Set(sides.map(({ machines }) => wallOf(shape.places, seatsOf(machines))));
   const events = now.value < step.at ? [] : step.merged;
-  // The message that has caused the step has arrived, so an arrow stands for it.
+  // Draw the message that caused the step as an arrow, because it has arrived and is no longer in flight.
   const arrows = events.flatMap((event) => {
     const sender = senderOf(event);
     const [[from], [to]] = [seatsOf([sender]), seatsOf('machine' in event ? [event.machine ?? ''] : [])];
@@ -83,7 +84,7 @@ function entryAt(x: number, y: number, { state, index, term, isSubject }: Entry)
 const voteSigns: Readonly<Record<string, string>> = { 'vote?': '?', yes: '✓', no: '✕' };
 const entrySigns: Readonly<Record<string, string>> = { 'entries-taken': '✓', 'entries-refused': '✕' };
 
-/** While the picture stands still, a message that has nothing to do with the step is left out. */
+/** Draws a message in flight. While time is paused, a message that is unrelated to the step is left out. */
 function messageAt({ x, y }: Place, dot: Dot, { step, swarm }: Props): JSX.Element | null {
   const [{ kind, from }, topic] = [dot.flight, step.subjects[0]?.kind];
   const message = swarm.messages[(dot.number ?? 0) - 1];

@@ -1,4 +1,5 @@
-// The sentence of a step, and how the picture moves to it.
+// The sentence of a step, and the playback that leads to it. A step is one notable event of a run, which the
+// presentation shows as a slide.
 
 import { batch, computed } from '@preact/signals';
 import { sentenceOf } from '../../../../tools/chapters/steps/sentence.ts';
@@ -18,11 +19,11 @@ export function stepSentence(step: Step): string {
   return sentenceOf(step, { ...words.value.steps, chapters: texts.value.scenarios.generated });
 }
 
-/** The wall-clock time in which a step is reached, in microseconds. Between two messages, that is slow motion. */
+/** How long the playback from one step to the next takes, in wall-clock microseconds. */
 const shortMove = 0.8 * second;
-/** The same after a wait of several seconds, so that timeouts are seen to run out. */
+/** That duration if the steps are over 5 s of virtual time apart, so that the viewer sees timeouts run out. */
 const longMove = 2 * second;
-/** Of a longer wait, only the end is played. */
+/** If two steps are further apart in virtual time, only this last part is played. */
 const maxPlayed = 30 * second;
 
 /** @param previous the step from which to play. Without one, or with reduced motion, the picture jumps */

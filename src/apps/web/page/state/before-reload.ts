@@ -1,5 +1,5 @@
-// What a reload must keep, and the stored world does not have yet. It is written when the page is left, to the
-// tab's own storage, because only that can be written at once.
+// Carries across a reload what the stored world (storage.ts) lacks: the user's place, the latest changes and the open
+// lesson. They are written to sessionStorage when the page is left, because that write is synchronous.
 
 import type { LessonRecord, ToWorker } from '../../protocol.ts';
 import type { Place } from './place.ts';
@@ -36,14 +36,14 @@ function take(): BeforeReload & { readonly wasLeft: boolean } {
   }
 }
 
-/** From the page that this one replaces. */
+/** The state that the previous page load has left. */
 export const beforeReload = take();
-/** For the page that will replace this one. */
+/** The state to leave for the next page load. */
 export const forReload: BeforeReload = { unsaved: [] };
 
 let serial = 0;
 
-/** A time in milliseconds that is never repeated, so that it shows whether a stored world includes a change. */
+/** A strictly increasing time in milliseconds. Comparing two shows whether a stored world includes a change. */
 export function nextSerial(): number {
   serial = Math.max(Date.now(), serial + 1);
   return serial;

@@ -16,10 +16,10 @@ export const chapterIndex = computed(() =>
 
 export const chapter = computed(() => narration.value?.chapters[chapterIndex.value]);
 
-/** Set while a step of the run is shown, by the presentation or a lesson. */
+/** What the diagram focuses on while the presentation or a lesson shows a single step (a notable event) of the run. */
 export const stepSubjects = signal<readonly DiagramSubject[] | undefined>(undefined);
 
-/** The subjects of the step, or else of the chapter. */
+/** What the diagram focuses on for that step, or else for the current chapter. */
 export const toldSubjects = computed(() => stepSubjects.value ?? chapter.value?.subjects);
 
 /** The branch with the next scenario of the same file, once the last chapter is reached. */

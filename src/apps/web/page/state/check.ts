@@ -1,10 +1,11 @@
-// Whether there is a stack check, and whether it is in view. The rest of its state is loaded with it.
+// Whether the user has started the playground's `swarmlab check`, and whether its dialog is open. The rest of the
+// check's state is loaded on demand, with the dialog.
 
 import { signal } from '@preact/signals';
 
 const key = 'swarmlab.check';
 
-/** What the tab's storage has of the check from before a reload. */
+/** The state of the check that this tab stored before a reload. */
 export function storedCheck(): string | undefined {
   try {
     return sessionStorage.getItem(key) ?? undefined;
@@ -15,7 +16,7 @@ export function storedCheck(): string | undefined {
 
 export function storeCheck(text: string): void {
   try {
-    // If the new text does not fit, an older one must not come back.
+    // Remove the old text first, so that a reload cannot restore it if the new text does not fit.
     sessionStorage.removeItem(key);
     sessionStorage.setItem(key, text);
   } catch {

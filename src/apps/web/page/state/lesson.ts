@@ -13,16 +13,19 @@ export const lessonsModule = signal<LessonsModule | undefined>(undefined);
 
 export const showsRaft = computed(() => lessonView.value?.lesson.showsRaft ?? true);
 
-/** The election timeouts would give away the answer to a question about an election. */
+/** Whether the election timeouts are hidden, because they could give away the answer to the open question. */
 export const hidesTimeouts = computed(() => lessonView.value?.isQuestionOpen === true);
 
-/** Set from a load at the address of an exercise until it has opened, because the stored swarm is shown first. */
+/**
+ * True while the exercise or test in the page's address is opening. The stored swarm is shown first, and could give
+ * away the cause.
+ */
 export const awaitsExercise = signal(/^#lesson=(?:test|.*&seed=)/.test(globalThis.location?.hash ?? ''));
 
 /** Whether the diagram is covered, because it would show the cause of an exercise. */
 export const isCauseHidden = computed(() => lessonView.value?.isCauseHidden ?? awaitsExercise.value);
 
-/** Whether an exercise waits for its repair, which nothing may suggest. */
+/** Whether the learner has yet to repair the swarm of an exercise. The page must then not suggest the repair. */
 export const isRepairing = computed(() => {
   const view = lessonView.value;
   return view === undefined ? awaitsExercise.value : view.isRepair && view.state.phase === 'working';

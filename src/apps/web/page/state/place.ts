@@ -16,7 +16,7 @@ import { branches, end, now, shown, speed } from './world.ts';
 export interface Place {
   readonly branch: number;
   readonly isInLesson: boolean;
-  /** The branch that it is compared with. */
+  /** The branch that is shown beside `branch` for comparison. */
   readonly other: number | undefined;
   readonly now: number;
   readonly end: number;
@@ -49,7 +49,7 @@ export function currentPlace(): Place {
   };
 }
 
-/** The restored world may have been stored a little earlier than `end`. */
+/** Shows a branch at `at`. It first runs the branch up to `end`, because the world may have been stored earlier. */
 function showMoment(branch: number, at: number, end: number): void {
   tell({ kind: 'branch', branch });
   tell({ kind: 'catch-up', to: end });
@@ -83,7 +83,7 @@ export function returnTo(place: Place): void {
   tell({ kind: 'speed', speed: place.isPaused ? 0 : place.pace });
 }
 
-/** A lesson shows its own branch when it opens. A user who had left that branch returns to their place afterwards. */
+/** Returns to `place` after the lesson has opened and shown its own branch, unless `place` is on that branch. */
 export function returnBesideLesson(place: Place): void {
   if (place.isInLesson) return;
   const stop = effect(() => {

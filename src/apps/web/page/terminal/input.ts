@@ -28,9 +28,8 @@ export const screen = signal<Screen | undefined>(undefined);
 let historyIndex = 0;
 
 /**
- * Set when the daemon of the open terminal's machine cannot answer. `instead` is a machine that can run
- * docker commands.
- * A stopped daemon has none, because it is started from its own terminal.
+ * Set when the daemon of the open terminal's machine cannot answer. `instead` is a machine that can run docker
+ * commands. It is undefined if the daemon is only stopped, because the user has to start it from this terminal.
  */
 export const outage = computed(() => {
   const state = machines.value.find(({ name }) => name === terminal.value)?.truth;
@@ -111,7 +110,7 @@ export function typeKeys(data: string): void {
  */
 export function onKeyDown(event: KeyboardEvent): boolean {
   if (event.key === 'Escape') {
-    // On a tab, the arrow keys would switch machines, and not go on with the lesson.
+    // Focus the lesson's main button if it is visible. On the terminal's tab, the arrow keys would switch machines.
     const main = document.querySelector<HTMLElement>('.lesson .button.main');
     (main?.offsetParent ? main : document.getElementById(`at-${terminal.value}`))?.focus();
   } else if (event.ctrlKey && event.key === 'm') toNextMachine();

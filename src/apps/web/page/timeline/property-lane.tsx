@@ -9,14 +9,14 @@ import { widthOf } from './track-layout.ts';
 
 /** The room that the lane takes on a wide screen, in pixels. */
 export const laneHeight = 20;
-/** With less room than this, a label covers a part of its outage. */
+/** The least width of a label, in pixels. If there is less room beside the outage, the label covers a part of it. */
 const minLabelWidth = 80;
 
 interface LaneProps {
   /** The time at the right end. */
   readonly range: number;
   readonly width: number;
-  /** Of its middle. */
+  /** The vertical position of the lane's middle. */
   readonly y: number;
   readonly words: boolean;
 }
@@ -75,7 +75,7 @@ interface LabelProps {
   readonly width: number;
 }
 
-/** Beside the outage: on the right if it fits there, and otherwise on the side with more room. */
+/** Draws a label to the right of the outage if it fits there, and otherwise on the side with more room. */
 function Label({ text, from, to, y, width }: LabelProps): JSX.Element {
   const needs = widthOf(text) * 1.2 + 12;
   const isRight = to + needs <= width || from < width - to;

@@ -1,4 +1,5 @@
-// Chooses what the map of the networks has room for. What the request passes comes first.
+// Lays out the network map as a grid, with a column for each machine and a row for each overlay network. If there is no
+// room for everything, the places that the shown request passes come first.
 
 import type {
   BalancerStop,
@@ -15,7 +16,7 @@ import { placeKey, stopsOf } from './route.ts';
 export interface Room {
   readonly machines: number;
   readonly overlays: number;
-  /** On one machine and one network. */
+  /** The most containers in one cell, that is, on one machine and one network. */
   readonly containers: number;
 }
 
@@ -26,7 +27,7 @@ export interface MapLayout {
   readonly rows: readonly Row[];
   /** Whether there was no room for some machines, networks or containers. */
   readonly isPartial: boolean;
-  /** The places of the request that do not exist any more. */
+  /** The keys of the places that the request has passed, and that no longer exist. */
   readonly gone: ReadonlySet<string>;
 }
 
@@ -41,9 +42,9 @@ export interface Cell {
   readonly host: string;
   readonly balancer: BalancerStop | undefined;
   readonly containers: readonly ContainerStop[];
-  /** The number of those that are left out. */
+  /** The number of containers that are left out for lack of room. */
   readonly more: number;
-  /** A firewall keeps the packets of other machines from its containers. */
+  /** Whether a closed port keeps the packets of other machines from the cell's containers. */
   readonly isCutOff: boolean;
 }
 
@@ -131,12 +132,12 @@ export function bandsOf({
   );
 }
 
-/** The place of the first reason that holds. */
+/** The index of the first reason that is true, or the number of reasons if none is. */
 function rank(...reasons: readonly boolean[]): number {
   return [...reasons, true].indexOf(true);
 }
 
-/** Those of the lowest rank, in their own order. */
+/** The `count` items with the lowest ranks, in their original order. */
 function best<T>(all: readonly T[], count: number, rankOf: (each: T) => number): readonly T[] {
   const chosen = new Set(all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, count));
   return all.filter((each) => chosen.has(each));

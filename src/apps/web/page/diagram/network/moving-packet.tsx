@@ -1,4 +1,4 @@
-// Moves a packet along the lines of a request, once. Between two machines it is inside its VXLAN packet.
+// Animates a packet once along the path of a request in the network map. Between machines, it is wrapped in VXLAN.
 
 import type { JSX } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
@@ -7,7 +7,7 @@ import { isPacketMoving } from '../../state/network.ts';
 import type { Place } from '../ring-layout.ts';
 import { type Line, pathOf } from './lines.tsx';
 
-/** A part of the way on which the packet looks the same. */
+/** A part of the path on which the packet looks the same: either wrapped in VXLAN or not. */
 interface Leg {
   readonly corners: readonly Place[];
   readonly isWrapped: boolean;
@@ -62,7 +62,8 @@ export function MovingPacket({ lines, labelled }: MovingPacketProps): JSX.Elemen
 }
 
 function legsOf({ step, corners, onWire }: Line): readonly Leg[] {
-  // A packet is lost where the step before its failure ends, unless that failure has a line of its own.
+  // A failure has no leg, because the packet is lost where the previous step ends. The exception is a packet for an
+  // unknown address, which travels on.
   if (step.kind === 'failure' && step.failure.why !== 'no machine') return [];
   if (step.kind !== 'tunnel' || onWire === undefined) return [{ corners, isWrapped: false }];
   const start = corners.findIndex(({ x, y }) => x === onWire[0].x && y === onWire[0].y);

@@ -1,4 +1,4 @@
-// The ways into the network view. They appear once a service has something to show there.
+// The button and the menu entry that open the network view. They appear once a service has a network or a port.
 
 import type { JSX } from 'preact';
 import {
@@ -25,7 +25,7 @@ function open(): void {
   networkStage.value = true;
 }
 
-/** The last item of the list of services. */
+/** The button that opens the view. It is the last item in the list of services. */
 export function NetworkButton({
   services,
 }: {
@@ -40,7 +40,7 @@ export function NetworkButton({
   ) : null;
 }
 
-/** For the menu of a service. */
+/** The entry that opens the view, for the menu of a service. Empty if the view has nothing to show for that service. */
 export function networkChoices(service: ServiceViewModel): readonly Choice[] {
   return hasNetwork(service) ? [{ what: texts.value.network.open, choose: open }] : [];
 }

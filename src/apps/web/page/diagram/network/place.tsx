@@ -1,4 +1,4 @@
-// What all places of the map have in common: their highlight and their notes.
+// Highlights and annotates the places of the network map. A place is a machine, a container or a load balancer.
 
 import type { JSX } from 'preact';
 import type { PathStop, TraceStep } from '../../../../../lab/observe/view-model/network/network-view.ts';

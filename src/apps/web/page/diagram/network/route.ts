@@ -1,4 +1,5 @@
-// The places through which the line of each step of a request is drawn.
+// Computes the route of the line that the network map draws for one step of a request. A route is a list of places:
+// machines, containers and load balancers.
 
 import {
   isOnLink,
@@ -9,11 +10,11 @@ import {
 export interface Route {
   /** The keys of its places. */
   readonly places: readonly string[];
-  /** The hosts that it leaves and heads for, if it crosses the network between the machines. */
+  /** The source and destination hosts, if the route crosses the network between the machines. */
   readonly crossing?: readonly [from: string, to: string];
-  /** It ends halfway between those hosts. */
+  /** Whether the line ends halfway between those hosts, because the packet is lost on the link. */
   readonly isCutShort: boolean;
-  /** From its last place it goes onto the network between the machines, and ends there. */
+  /** Whether no machine has the packet's address. The line then ends on the network between the machines. */
   readonly isStray: boolean;
 }
 
@@ -24,7 +25,7 @@ export function hostKey(host: string): string {
   return `host ${host}`;
 }
 
-/** The same for the same place in the map and in a request. */
+/** The key of a place, which is the same whether the place comes from the map or from a request. */
 export function placeKey(stop: PathStop): string {
   if (stop.kind === 'host') return hostKey(stop.host);
   return [stop.kind, stop.host, stop.kind === 'container' ? stop.id : '', stop.network?.id ?? ''].join(' ');
@@ -38,7 +39,7 @@ export function routeOf(steps: readonly TraceStep[], index: number): Route | und
     step.kind === 'failure' ? step.failure : next?.kind === 'failure' ? next.failure : undefined;
   const isCrossing = from.host !== to.host;
   const isCutShort = isCrossing && failure !== undefined && isOnLink(failure);
-  // A packet that its machine drops gets no further than that machine.
+  // If the destination machine drops the packet, the line ends at that machine, and not at the container.
   const isDropped = isCrossing && next?.kind === 'failure' && placeKey(next.from) !== placeKey(to);
   const between = isCrossing ? [hostKey(from.host), hostKey(to.host)] : [];
   return {

@@ -1,5 +1,5 @@
-// Lets the card of a task travel to its machine: from the presentation's tray of pending tasks, or else out of the
-// card of the task that it replaces.
+// Animates the card of a newly placed task to its machine. The card starts in the list of pending tasks (`.tray`) if
+// the page shows one, and otherwise at the card of the task that it replaces.
 
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -26,7 +26,7 @@ export function useTravel(scene: RefObject<HTMLElement | null>): void {
         ({ dataset }) =>
           dataset.slot === card.dataset.slot && dataset.wanted === 'stop' && placed.has(dataset.task),
       );
-      // A task can be created and placed between two frames.
+      // A task that was created and placed between two frames had no pending card, so it starts at the tray's heading.
       const origin = pending.get(card.dataset.task) ?? (tray ?? replaced)?.getBoundingClientRect();
       if (origin !== undefined) slide(card, origin);
     }
