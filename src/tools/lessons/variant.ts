@@ -1,4 +1,5 @@
-// Picks what a seed decides in a lesson: the cause of its fault, and the values of its `vary` block.
+// Builds the variant of a lesson for one seed. A lesson can list several causes for its fault, and several values for
+// each `{{variable}}` in its `vary` block. The seed picks one cause, and one value for each variable.
 
 import { lessonTexts } from './catalogue/texts.ts';
 import { conditionOf } from './goal-text.ts';
@@ -13,13 +14,13 @@ import {
 } from './lesson.ts';
 import { indexOf } from './seeds.ts';
 
-/** Consecutive seeds take the causes in turn, and each round takes the next value of every variable. */
+/** Consecutive seeds cycle through the causes. After each full cycle, every variable moves to its next value. */
 export function variantOf(lesson: Lesson, seed: string): Lesson {
   const cause = causeOf(lesson, seed);
   const round = Math.floor(indexOf(seed) / Math.max(1, causesOf(lesson).length));
   const steps = lesson.steps.map((step, i) => (i === 0 && cause ? withCause(step, cause) : step));
   const picked = { ...lesson, intro: [...lesson.intro, ...(cause?.setup ?? [])], steps, variables: [] };
-  const variant = filled(
+  const variant = withValues(
     picked,
     new Map(lesson.variables.map(({ name, values }) => [name, values[round % values.length]])),
   );
@@ -59,7 +60,7 @@ function withCause(step: Step, cause: Cause): Step {
   };
 }
 
-function filled(lesson: Lesson, values: ReadonlyMap<string, string | undefined>): Lesson {
+function withValues(lesson: Lesson, values: ReadonlyMap<string, string | undefined>): Lesson {
   if (values.size === 0) return lesson;
   return JSON.parse(JSON.stringify(lesson), (key, value) =>
     key === 'text' || key === 'comment'
@@ -68,7 +69,7 @@ function filled(lesson: Lesson, values: ReadonlyMap<string, string | undefined>)
   );
 }
 
-/** Of the hints that name `lab explain`, the most specific one comes last. Without any, one is added. */
+/** Keeps only the last hint that mentions `lab explain`, and moves it to the end. Adds such a hint if there is none. */
 function withLastHint(step: Step, lesson: Lesson): Step {
   const others = step.hints.filter((hint) => explainCommandIn(hint) === undefined);
   const last: readonly Prose[] = step.hints.findLast((hint) => !others.includes(hint)) ?? [
@@ -83,7 +84,7 @@ function withLastHint(step: Step, lesson: Lesson): Step {
   return { ...step, hints: [...others, last] };
 }
 
-/** The first service of the goal, or else of the setup. */
+/** The argument for `lab explain`: the first service in the step's goal, else in the setup, else `leader`. */
 function subjectOf({ until }: Step, { intro }: Lesson): string {
   for (const { text } of until) {
     const condition = conditionOf(text);

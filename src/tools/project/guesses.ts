@@ -1,4 +1,5 @@
-// The guesses that the answer of a run, a campaign or a search about a project rests on.
+// Lists what swarmlab has to guess about a project because its files do not say it, such as the size of the swarm and
+// the startup time of each image. Reports print these guesses, because their results depend on them.
 
 import { type Assumption, assumptionsOf } from './assumptions.ts';
 import { inEnglish, list, type Message, msg, type Text } from './catalogue/message.ts';
@@ -46,7 +47,8 @@ export function guessesOf(
     ...guess('files-are-data', 'volume', 'filesAreData', kept),
     ...guess('local-external-volume', 'volume', 'localVolumes', [...new Set(external)]),
     ...guess('unset-variables', 'variable', 'standIns', [...new Set(unset)]),
-    // Only the stack check sends requests in the place of a proxy.
+    // Omit guesses about proxies and variables, unless a pass depends on them. Variables are listed above, and only
+    // `swarmlab check` sends requests in the place of a proxy.
     ...assumptionsOf(project, services).filter(
       ({ about, isCondition }) => isCondition || (about !== 'proxy' && about !== 'variable'),
     ),

@@ -1,4 +1,5 @@
-// A project: a user's stacks and settings, on one swarm. One stack file is the smallest, and an imported swarm another.
+// Defines a project: a user's stacks and settings, on one swarm. It can be a single stack file, a folder of stacks, or
+// the services of an imported swarm.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type ClusterRequest, withEngine } from '../../lab/setup/cluster.ts';
@@ -14,22 +15,22 @@ import type { SkippedStack } from './load/skipped.ts';
 import { type OpenStack, openStack, type StackFile } from './load/stack-file.ts';
 import { serviceCalled, serviceNamesIn } from './services/names.ts';
 
-/** Plain data, which a job can carry. */
+/** Plain data, so that it can be sent to another process. */
 export interface Project {
-  /** The flags with which it was read. */
+  /** The command-line flags with which the project was read. */
   readonly options: StackOptions;
   /** The text and the path of `swarmlab.yml`. */
   readonly settings: readonly [text: string, path: string];
-  /** In the order of their deployment. Empty for the services that run in `cluster`. */
+  /** In deployment order. Empty if the project consists of the services that already run in `cluster`. */
   readonly stacks: readonly StackText[];
-  /** The stacks of its folder that are not among them. */
+  /** The stacks of the project's folder that are not in `stacks`. */
   readonly skipped?: readonly SkippedStack[];
   /** The user's real swarm. Default: one that is generated for the stacks. */
   readonly cluster?: ClusterRequest;
   readonly proxyFiles?: Settings['proxyFiles'];
   /** The size of the generated swarm, in place of that in the settings. */
   readonly size?: Partial<Size>;
-  /** The folder, on the first manager, of a scenario that starts from it. */
+  /** The working folder, on the first manager, of a scenario that starts from this project. */
   readonly cwd?: string;
 }
 
@@ -48,7 +49,7 @@ export function requireWhole({ skipped = [] }: Project): void {
   if (missing !== undefined) throw new StackRejection(missing.place, inEnglish(missing.reason));
 }
 
-/** What a test in TypeScript asks of the swarm of a project: all its machines, or only how many are generated. */
+/** The swarm that a TypeScript test chooses for a project: a whole `cluster`, or the `size` of the generated swarm. */
 export type ChosenSwarm = Pick<Project, 'cluster' | 'size'>;
 
 /** @throws ScenarioFailure if the project has a real swarm too */
@@ -73,7 +74,7 @@ export function chosenSwarm(machines: Partial<ClusterRequest>, cluster: ClusterR
 /** A project with its files parsed, and its swarm chosen. */
 export interface OpenProject<S extends Settings = Settings> {
   readonly stacks: readonly OpenStack[];
-  /** With what the repository says about the images. */
+  /** The user's settings, plus what the project's Dockerfiles and stack files say about the images. */
   readonly settings: S;
   readonly setup: ClusterSetup;
   /** Whether the swarm is a copy of the user's. */
@@ -97,7 +98,7 @@ export function openProject<S extends Settings>(
   return { stacks, settings, setup, isReal: cluster !== undefined };
 }
 
-/** Settings may name a service in either way. */
+/** Normalizes the service names in the settings, which may be keys in a stack file or `STACK_SERVICE` names. */
 function withServiceNames<S extends Settings>(settings: S, stacks: readonly OpenStack[]): S {
   const { roles, zeroDowntime, accept } = settings;
   const all = serviceNamesIn(stacks);

@@ -1,23 +1,24 @@
-// Where a script runs that is started from a folder above it. One that needs only the files beside it has its own
-// folder as `/lab`, from wherever it is started. One that names something outside gets the start folder there.
+// Decides which folder a script sees as `/lab` when the user starts it from a folder above it (the start folder), as in
+// `swarmlab run deploy/test.sh`. If the script needs only the files beside it, its own folder becomes `/lab`. If it
+// refers to a path outside its own folder, the start folder does.
 
 import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { type Folder, Inaccessible } from '../../lab/bash/files.ts';
 import type { Script } from './script-workload.ts';
 
-/** `..` in a path, the folder of a folder, or the root of the repository. */
+/** Matches code that leaves the script's folder: `..` in a path, a nested `dirname`, or git's `--show-toplevel`. */
 const climbsUp = /(?<![\w.}])\.\.(?![\w.$])|dirname\W+dirname|dirname\W+\w*(?:DIR|dir)\b|--show-toplevel/;
-/** A script that computes its own folder does not rely on starting there. */
+/** Matches a script that computes its own folder, and so does not need to be started there. */
 const findsItself = /dirname\W+(?:0|BASH_SOURCE)\b/;
-/** A word with a dot or a slash, or the folder of a `cd`. The group is its first step. */
+/** Matches a word with a dot or a slash, or the argument of a `cd`. The group is the first component of the path. */
 const relativePath =
   /(?<![\w./$}]|[^:]-)(?!-)(?:\.\/|\$\{?PWD\}?\/|\$\(pwd\)\/)?([\w-]*\.[\w.-]+|[\w-]+(?=\/)|(?<=(?:\bcd |\.\/)["']?)[\w-]+)/g;
 /** The largest file beside a script that is searched for paths, in bytes. */
 const maxHelperSize = 100_000;
 
 /**
- * @param steps the script's path in the start folder
- * @returns undefined if its own folder is enough
+ * @param steps the components of the script's path, relative to the start folder
+ * @returns undefined if the script needs only its own folder
  */
 export function placeBelow(start: Folder, steps: readonly string[], script: string): Script['place'] {
   const own = folderAt(start, steps.slice(0, -1));
@@ -46,7 +47,7 @@ function folderAt(start: Folder, [first, ...rest]: readonly string[]): Folder | 
   return next?.kind === 'folder' ? folderAt(next, rest) : undefined;
 }
 
-/** The texts of the files of one kind that are beside a script, and that it names. */
+/** The texts of the files that are beside the script, match `kind`, and are mentioned in its code. */
 function helpersOf(code: string, own: Folder, kind: RegExp): readonly string[] {
   return [...own.entries].flatMap(([name, node]) => {
     if (node.kind !== 'file' || node instanceof Inaccessible || !kind.test(name) || !code.includes(name))

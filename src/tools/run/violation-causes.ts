@@ -1,5 +1,6 @@
-// Finds the cause of each property violation in a run, from its outage up to the violation. Sweeps group failures by
-// these causes. A report follows the outage to its end (diagnosis/outage.ts), and so may find another.
+// Finds the cause of each property violation in a run, by sampling the swarm from the start of the outage until the
+// violation. A series of runs groups its failures by these causes. A report follows the outage to its end
+// (diagnosis/outage.ts), and so may find another cause.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
@@ -13,7 +14,7 @@ import type { Session } from '../../lab/session/session.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { stepErrorText } from './optional-step.ts';
 
-/** The current cause. Undefined if the condition is about no service, and the managers are not to blame. */
+/** Why a condition is false now. Undefined if the condition is about no service, and the managers are not to blame. */
 export function violationCause(
   failure: Partial<PropertyFailure>,
   { condition, probe }: ProbedCondition,
@@ -35,7 +36,7 @@ export function currentCause(
   return violationCause({ property: result.text }, { condition: result.condition, probe }, session);
 }
 
-/** The outage that has led to a violation. Lost data has none, because no time or repair brings it back. */
+/** The ongoing outage that has led to a violation. Undefined for lost data, which no time or repair brings back. */
 export function openOutageOf({ properties }: Session, failure: PropertyFailure): Outage | undefined {
   const result = properties.results.findLast(({ text }) => text === failure.property);
   const outage = failure.verdict === 'not tested' || isAboutData(result) ? undefined : result?.outages.at(-1);
@@ -46,7 +47,7 @@ function isAboutData(result: Pick<PropertyResult, 'condition'> | undefined): boo
   return result?.condition?.kind === 'keeps its data';
 }
 
-/** Most outages end within their limits, so their causes are read only this often in the time of a limit. */
+/** How often an outage's cause is sampled within its time limit. Most outages end in time, and need no cause. */
 const readingsPerLimit = 8;
 
 export class ViolationCauses {
@@ -77,7 +78,7 @@ export class ViolationCauses {
     }
   }
 
-  /** Undefined if nothing is known beyond what the property has observed. */
+  /** The cause that `add` has recorded. Undefined if nothing is known beyond what the property has observed. */
   of(failure: PropertyFailure): Cause | undefined {
     return this.#byFailure.get(failure);
   }
@@ -87,7 +88,7 @@ export class ViolationCauses {
     return this.#reads.get(failure) ?? [];
   }
 
-  /** Call it at the moment of the failure. @returns its cause */
+  /** Records and returns the cause of a failure. Must be called at the moment of the failure. */
   add(failure: PropertyFailure, probed: ProbedCondition | undefined, session: Session): Cause | undefined {
     if (probed === undefined || failure.verdict === 'not tested') return undefined;
     const outage = openOutageOf(session, failure);

@@ -1,4 +1,5 @@
-// Writes the file of `--plan`, with placeholders for hidden values if the plan runs alike with them.
+// Writes the file of `--plan`: a recording of a run's commands, which can be replayed. Secret values are replaced with
+// placeholders, unless that changes the replay.
 
 import { textFor } from '../../lab/session/export/plan-file.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
@@ -12,8 +13,8 @@ import { differenceWarning, type Original } from './difference.ts';
 import { type Replay, replay } from './plan.ts';
 
 /**
- * Warns if the plan does not repeat its run.
- * @param original absent for lines that were typed, which always give the same run
+ * Writes the plan, and warns if it does not repeat its run.
+ * @param original the recorded run. Absent for lines that were typed, because they always give the same run
  * @throws ScenarioFailure if the file cannot be written
  */
 export async function writePlan(path: string, given: Plan, original?: Original): Promise<void> {
@@ -21,10 +22,10 @@ export async function writePlan(path: string, given: Plan, original?: Original):
   const plan = { ...given, ...(given.narration && { narration: maskedTexts(given.narration, 'all') }) };
   const hidden = maskedPlan(plan, 'replay');
   const hasValues = !equalData(hidden, plan);
-  // A replay is no scenario, and may take its time.
+  // Stop the watchdog for endless user code, because a replay runs no user code and may take long.
   stopWatching();
   const whole = hasValues || original !== undefined ? await replay(plan, original?.checked) : undefined;
-  const needsValues = hasValues && whole !== undefined && !isSameCourse(whole, await replay(hidden, whole));
+  const needsValues = hasValues && whole !== undefined && !ranAlike(whole, await replay(hidden, whole));
   file.write(textFor(path, needsValues ? plan : hidden));
   if (original !== undefined && whole?.difference !== undefined)
     printError(differenceWarning(path, whole.difference, original.command));
@@ -34,7 +35,7 @@ export async function writePlan(path: string, given: Plan, original?: Original):
     );
 }
 
-/** Compares counts, because digests depend on the values themselves. */
-function isSameCourse(whole: Replay, { difference, events, failed }: Replay): boolean {
+/** Whether two replays ran alike. Compares counts, because the hashes of their events depend on the secret values. */
+function ranAlike(whole: Replay, { difference, events, failed }: Replay): boolean {
   return difference === undefined && events === whole.events && failed.length === whole.failed.length;
 }

@@ -1,4 +1,5 @@
-// Runs a workload without faults, to see the swarm from which the fault search derives its cases (plan.ts).
+// Runs the user's script or scenario without faults, and records what the fault search needs to plan its runs
+// (plan.ts): which manager leads, where the tasks run, and when things happen.
 
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
@@ -21,13 +22,13 @@ export interface FaultFreeRun {
   readonly hasWindow: boolean;
   /** Whether a service has had its spec changed. */
   readonly hasUpdate: boolean;
-  /** Whether it took the harmless side of a race. */
+  /** Whether the run took the harmless side of a race. */
   readonly isLucky: boolean;
 }
 
 /**
- * @param variesLeader whether cases may move the leadership. Default: the run tries it if there is another manager, and
- * goes on to its verdict
+ * @param variesLeader whether the planned runs may change the leader. If undefined, this run finds out: it hands the
+ * leadership to another manager, if there is one, and checks that the properties still hold
  * @returns undefined if the run fails before the swarm is quiet
  */
 export async function observeRun(
@@ -64,7 +65,7 @@ export async function observeRun(
   };
   const { broken } = await checkDefinition(subject, { seed, faults });
   if (observed === undefined || (variesLeader ?? broken === undefined)) return observed;
-  // A change of leader alone breaks a property. That is no fault, so all cases keep the first leader.
+  // A change of leader alone breaks a property. It is not a fault, so all planned runs keep the first leader.
   const { leaders } = observed.arrangement;
   return { ...observed, arrangement: { ...observed.arrangement, leaders: leaders.slice(0, 1) } };
 }

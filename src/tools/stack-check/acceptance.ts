@@ -1,4 +1,6 @@
-// Applies the entries under `accept:` to the findings, and writes new entries.
+// Applies the entries under `accept:` in `swarmlab.yml` to the findings (reported problems) of `swarmlab check`, so
+// that accepted findings do not fail the check. Also writes new entries. A cell is the result of one service under one
+// kind of failure.
 
 import { isMap, parseDocument } from 'yaml';
 import type { Change } from '../../lab/fixes/change.ts';
@@ -11,7 +13,7 @@ import { mountOf } from './causes.ts';
 import { type Finding, occurrences } from './finding.ts';
 import { type Cell, missingCells, type StackResult } from './result.ts';
 
-/** The `findings` of the result have one entry for each service. */
+/** Separates the accepted findings, and marks their cells. The returned `findings` are not yet grouped by cause. */
 export function withAcceptances(
   { cells, findings }: { readonly cells: readonly Cell[]; readonly findings: readonly Finding[] },
   services: readonly StackService[],
@@ -67,13 +69,16 @@ function isAbout(
   );
 }
 
-/** The warnings about a good and a bad image have one cause, and which of them is reported can change. */
+/**
+ * The names under which a finding can be accepted. The warnings `update-loses` and `bad-image-spreads` can have one
+ * cause, and which of them is reported can change, so either name accepts them.
+ */
 function namesOf({ name, severity, alsoBreaks }: Finding): readonly string[] {
   const isEither = name === 'bad-image-spreads' || (name === 'update-loses' && alsoBreaks !== undefined);
   return isEither && severity === 'warning' ? ['update-loses', 'bad-image-spreads'] : [name];
 }
 
-/** A finding about two services on one volume is accepted under the name of either. */
+/** The findings of the same name about the same mount. An entry for any of their services accepts them all. */
 function partnersOf(
   finding: Finding,
   all: readonly Finding[],
@@ -98,7 +103,7 @@ export function acceptChanges(findings: readonly Finding[], reason: string): rea
   );
 }
 
-/** The findings or, once all are accepted, the trials that they still prevent. */
+/** The changes that accept all findings or, if none is left, the untested cells that accepted findings still block. */
 export function baselineChanges({ findings, cells }: Acceptable): readonly Change[] {
   if (findings.length > 0) return acceptChanges(findings, 'in the baseline');
   const blocked = missingCells({ cells }).filter(({ isBlocked }) => isBlocked);

@@ -1,4 +1,5 @@
-// Joins the findings that have one cause: a volume, a host path, a network, or a value that an anchor shares.
+// Groups the findings (reported problems) of `swarmlab check` that have one cause: a volume, a host path, a network, or
+// a value that several services share through a YAML anchor.
 
 import { findingRecords } from '../project/load/finding-records.ts';
 import type { KeyPath, Location } from '../project/load/locate.ts';
@@ -6,7 +7,7 @@ import type { StackService } from '../project/services/services.ts';
 import type { Finding } from './finding.ts';
 import { isAboutSize } from './judge/guesses.ts';
 
-/** Finds the keys below a service. */
+/** Finds the file and line of a path of keys in a service's definition. */
 export type Locate = (service: string, keys: KeyPath) => Location | undefined;
 
 /** The source of the mount that causes a finding, if one does. */
@@ -20,7 +21,8 @@ export function mountOf(
 
 /**
  * @param findings worst first
- * @returns one finding for each cause, the errors first, and last those that depend on the number of machines
+ * @returns one finding for each cause, with the others in its `sameCause`. Errors come first, and findings that depend
+ * on the number of machines come last
  */
 export function byCause(
   findings: readonly Finding[],
@@ -35,7 +37,8 @@ export function byCause(
     if (mount !== undefined && record.cause === 'local files') return [{ key: `files ${mount}` }];
     if (record.cause === 'shared' || (name === 'never-back' && cause.includes('condition')))
       return [{ key: why }];
-    // Keys that are missing for different reasons, as two data directories are, do not belong in one anchor.
+    // If the key is missing from the file, group by the reason too: services that share an anchor may lack different
+    // things, such as volumes for two different data directories.
     const reason = concern === 'change' ? '' : why.split(' ').filter((word) => word !== service);
     const shared = [cause, ...(concern === 'change' ? [['deploy', 'update_config']] : [])].flatMap((keys) => {
       const found = originOf(finding, keys);

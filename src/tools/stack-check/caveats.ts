@@ -1,4 +1,5 @@
-// The caveats of a stack check: those of every command, with its own wording of startup times and variables.
+// Builds the caveats of `swarmlab check`. A caveat is a limit on what the result shows, such as a guess that it depends
+// on, or a failure that was not tried.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
@@ -13,7 +14,7 @@ import { caveatOfGuess, caveatsOf } from '../sweep/caveats.ts';
 import { msg as checkMessage, inEnglish } from './catalogue/message.ts';
 import type { StackCaveat } from './result.ts';
 
-/** @param guesses the assumptions about the project, which all commands share */
+/** @param guesses the guesses that all commands report. Skips those whose ID the check words in its own way */
 export function stackCaveats(
   assumptions: readonly Assumption<Message>[],
   services: readonly StackService[],
@@ -39,7 +40,7 @@ export function stackCaveats(
   ];
 }
 
-/** A checkout often lacks the secret files that a deploy gets, so a missing file is no finding. */
+/** A caveat for each missing file. It is not an error, because a checkout often lacks the secret files of a deploy. */
 export function absentFileCaveats(stacks: readonly StackFile[]): readonly StackCaveat[] {
   return [...new Set(stacks.flatMap(({ absentFiles = [] }) => absentFiles))].map((subject) => {
     const message = checkMessage('absentFile', subject);
@@ -47,7 +48,10 @@ export function absentFileCaveats(stacks: readonly StackFile[]): readonly StackC
   });
 }
 
-/** No trial cuts a machine off, which is what breaks an upper bound. */
+/**
+ * A caveat for each property with an upper bound, such as `web.running <= 1`. Isolating a machine can break such a
+ * bound, and by default the check does not try that.
+ */
 export function upperBoundCaveats(
   lines: readonly string[],
   services: readonly StackService[],

@@ -1,4 +1,5 @@
-// How long a check takes, before anything has been simulated.
+// Estimates how long `swarmlab check` will take, from the numbers of services and machines. The check runs trials, each
+// of which simulates one failure or operation.
 
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { mappingAt } from '../../simulation/docker/compose/read.ts';
@@ -12,12 +13,12 @@ export interface Estimate {
   readonly seconds: number;
 }
 
-/** Each machine is drained and lost. The other trials take about as long as this many of those. */
+/** Each machine has two trials: a drain and a loss. All other trials together cost about this many such trials. */
 const otherTrials = 12;
-/** Seconds for each trial. A service with a port or with labels for a proxy gets requests. */
+/** Seconds per service and trial. `withRequests` is added for a service with a port or with labels for a proxy. */
 const cost = { perService: 0.007, withRequests: 0.05 };
 
-/** @param stacks none for the services that already run in the swarm */
+/** @param stacks empty if the check is about the services that already run in the swarm */
 export function estimateOf(stacks: readonly OpenStack[], cluster: ClusterRequest): Estimate {
   const { managers, workers = 0, content } = cluster;
   const machines = managers + workers;

@@ -1,5 +1,6 @@
-// What the stack check finds. Field names are keys of the `--json` output, unless `report/json.ts` renames them.
-// Texts are English. Their messages are for `localize.ts`, and are left out of the JSON.
+// Defines a finding: a problem that `swarmlab check` reports, usually after a trial (one simulated failure or
+// operation). Field names are keys of the `--json` output, unless `report/json.ts` renames them. Texts are English.
+// Each has a translatable `Message` for `localize.ts`, which is left out of the JSON.
 
 import type { Change } from '../../lab/fixes/change.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
@@ -13,11 +14,11 @@ import type { RequestStats, StackProperty } from './result.ts';
 export interface Guess {
   readonly text: string;
   readonly message: Message;
-  /** The change to `swarmlab.yml` that says otherwise. */
+  /** The change to `swarmlab.yml` with which the user corrects the guess. */
   readonly correction: Change;
 }
 
-/** The place is that of the cause, or of its nearest parent that a file has. */
+/** The file and line point to the key in `cause` or, if the stack file lacks that key, to its nearest parent. */
 export interface Finding extends Place {
   readonly name: FindingName;
   readonly severity: Severity;
@@ -56,9 +57,9 @@ export interface Finding extends Place {
   readonly measured?: RequestStats;
   /** The names of other trials with the same finding. */
   readonly also: readonly string[];
-  /** It is an error now, and its entry under `accept:` is for a warning. */
+  /** Set if the finding is now an error, but its entry under `accept:` accepts only a warning. */
   readonly wasAcceptedAsWarning?: true;
-  /** What else has this cause: other services that use the same anchor, volume or path. */
+  /** The other findings with this cause, such as those of services that use the same anchor, volume or path. */
   readonly sameCause: readonly Finding[];
   readonly messages: FindingMessages;
 }

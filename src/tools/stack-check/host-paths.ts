@@ -1,5 +1,6 @@
-// Gives every machine the sources of all bind mounts before the trials. Which machines have a path is a guess, and
-// rejected tasks would make every other verdict rest on it. A task that runs on such a machine is a finding instead.
+// Creates the sources of all bind mounts on every machine, before `swarmlab check` simulates its failures (trials).
+// Which real machines have a path is only a guess, and if tasks were rejected for a missing path, every other result
+// would depend on that guess. Instead, judge/paths.ts reports a task that runs on a machine that lacked its path.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -9,11 +10,11 @@ import { directoryLines } from '../project/deploy/lines.ts';
 import type { TrialBase } from './trials/workload.ts';
 
 export interface SuppliedPaths {
-  /** The session in which all machines have them. */
+  /** The session in which all machines have all paths. */
   readonly session: Session;
   /** The paths that each machine lacked. */
   readonly byMachine: ReadonlyMap<string, readonly string[]>;
-  /** Turns the plan of a trial into one in which the machines still lack them, and reject the tasks. */
+  /** Removes the `mkdir` commands from a trial's recorded plan, so that machines without a path reject the tasks. */
   readonly without: (plan: Plan) => Plan;
 }
 
@@ -32,7 +33,7 @@ export async function supplyPaths(base: Omit<TrialBase, 'addresses'>): Promise<S
   const { session } = base;
   const terminals = new Terminals({ session, print: () => {} });
   for (const { on, type } of commands) terminals.type(on, type);
-  // No time passes, so that a fault comes at the same moment as in other commands, and meets the same races.
+  // Let no virtual time pass, so that faults come at the same moments, and meet the same races, as in other commands.
   await terminals.advance(swarm.world.now, () => true);
   const without = (plan: Plan): Plan => ({
     ...plan,

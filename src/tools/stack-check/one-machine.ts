@@ -1,5 +1,6 @@
-// Combines the trials on several machines with those on one, for a project that shows no number of machines. A finding
-// that only one of the two swarms has rests on the guess of that size.
+// If a project's files do not show how many machines it has, `swarmlab check` tests it twice: on several machines, and
+// on one. This file merges the two results. A problem that occurs in only one of the two swarms usually becomes a
+// warning, because it depends on a guess about the size of the swarm.
 
 import type { Settings } from '../project/load/settings.ts';
 import type { AddressAnswer, Availability } from '../project/routes/answers.ts';
@@ -9,7 +10,7 @@ import { isSame, sameCell } from './remedies/compare.ts';
 import type { Cell } from './result.ts';
 import type { Trials } from './trials/run-trials.ts';
 
-/** Whether a service does not come up on one machine alone. Its owner then has several. */
+/** Whether some service comes up on several machines but not on one. The user's swarm must then have several. */
 export function needsSeveralMachines(several: Trials, single: Trials): boolean {
   return single.findings.some(
     (own) => own.name === 'never-comes-up' && !several.findings.some((other) => isSame(own, other)),
@@ -75,7 +76,7 @@ function withWorseDeploy(
   };
 }
 
-/** Outages that differ only in their length rank alike. */
+/** Ranks the result of a deploy, higher for worse. Outages that differ only in their length have the same rank. */
 function harmOf(deploy: Availability): number {
   if (deploy.state !== 'up') return deploy.state === 'down' ? 3 : 0;
   return deploy.neverEnds ? 2 : Math.sign(deploy.failsFor);

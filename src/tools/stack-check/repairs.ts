@@ -1,5 +1,7 @@
-// A finding must not hide others. If it prevents trials, they run again as if its cause
-// were repaired. A repair only has to let them run: unlike a fix, it is neither verified nor proposed.
+// Keeps one finding of `swarmlab check` from hiding others. For example, a service that never comes up blocks all its
+// trials (simulated failures), so they run again on a larger swarm or with a working image. Such a repair only has to
+// let the trials run: unlike a fix, it is neither verified nor proposed to the user. A cell is the result of one
+// service in one group of trials.
 
 import type { Settings } from '../project/load/settings.ts';
 import type { StackService } from '../project/services/services.ts';
@@ -38,7 +40,7 @@ export function largerSwarm(
   };
 }
 
-/** The settings of the images, with which the programs that never come up do. */
+/** Returns the image settings, with `alwaysWorks` added for the images of the services that never come up. */
 export function workingImages(
   { images }: Settings,
   findings: readonly Finding[],
@@ -53,12 +55,15 @@ export function workingImages(
   ]);
 }
 
-/** An error behind a warning of the same name has another cause, such as a second network that is full. */
+/**
+ * Whether two findings are the same. An error that appears once a warning of the same name is repaired has another
+ * cause, such as a second network that is full.
+ */
 function isSame(old: Finding, { name, service, severity }: Finding): boolean {
   return old.name === name && old.service === service && (old.severity === 'error' || severity === 'warning');
 }
 
-/** No trial runs while no service is up. The cells of those trials count as blocked. */
+/** If no service came up, only the deployment has cells. Adds the cells of the other trials, marked as blocked. */
 export function withMissingCells(original: readonly Cell[], repaired: readonly Cell[]): readonly Cell[] {
   if (original.some(({ group }) => group !== 'deploy')) return original;
   return repaired.map(
@@ -72,7 +77,7 @@ function comesUp({ findings }: Evaluation, service: string): boolean {
 
 /** Fills the cells that were blocked, and adds the findings that their services have once the cause is repaired. */
 export function withRepaired(original: Evaluation, repaired: Evaluation): Evaluation {
-  // A repair can stop a service itself, as when it promotes the only worker. Its trials then say nothing.
+  // A repair can itself stop a service, as when it promotes the only worker. Ignore the new results of that service.
   const isStopped = (service: string): boolean => comesUp(original, service) && !comesUp(repaired, service);
   const waiting = new Set(
     original.cells.flatMap(({ service, isBlocked }) => (isBlocked && !isStopped(service) ? service : [])),

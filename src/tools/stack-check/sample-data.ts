@@ -1,4 +1,5 @@
-// Gives a service data in the replay of a trial. Trials need none, because they follow where its containers keep it.
+// Writes sample data into a service's volumes when a failure of `swarmlab check` (a trial) is replayed, so that the
+// user can see the data being lost. The check itself needs no data: it only tracks where each container stores it.
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
@@ -18,7 +19,7 @@ interface DataPlace {
   readonly source: string;
 }
 
-/** Where the running containers of a service keep their data, unless that is in their own files. */
+/** The mounts that hold the data of a service's running containers. Data outside any mount is not listed. */
 export function dataPlacesOf(swarm: Swarm, service: string): readonly DataPlace[] {
   const { data = [] } = servicePrograms(swarm.world).get(service) ?? {};
   return ContainerTracker.of(swarm)
@@ -32,7 +33,7 @@ export function dataPlacesOf(swarm: Swarm, service: string): readonly DataPlace[
     });
 }
 
-/** Long enough to reach the disk before the trial's first fault. */
+/** How long before the trial the data is written, so that it reaches the disk before the first fault. */
 const writtenBefore = 200 * millisecond;
 
 /**
@@ -52,7 +53,7 @@ export async function withSampleData(
   return { plan: withLinesAt(plan, at, writes), sources: places.map(({ source }) => source) };
 }
 
-/** They come before the plan's own lines of that moment. */
+/** Inserts commands into a plan at `time`, before the plan's own lines for that time. */
 export function withLinesAt(plan: Plan, time: number, commands: readonly string[]): Plan {
   const before = plan.lines.filter(({ at }) => parseDuration(at) < time).length;
   const lines = commands.map((type): PlanLine => ({ at: formatDuration(time), type }));

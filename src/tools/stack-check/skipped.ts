@@ -1,4 +1,5 @@
-// What the result of a check says about the stacks of a folder that it could not try, or only guessed to be deployed.
+// Adds the skipped stacks of a folder (project/load/skipped.ts) to the result of `swarmlab check`. An invalid stack
+// becomes a finding, an untested stack a "not tested" cell of the table, and an unused stack a caveat.
 
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import type { SkippedStack } from '../project/load/skipped.ts';
@@ -11,7 +12,7 @@ import { noStaging } from './grid/replay.ts';
 import { acceptedGuess } from './judge/guesses.ts';
 import type { Cell, StackCaveat } from './result.ts';
 
-/** The name of the stack takes the place of a service. There is nothing to replay. */
+/** One finding for each invalid stack. Its `service` is the stack's name, and its plan is empty. */
 export function skippedFindings(
   skipped: readonly SkippedStack[],
   cluster: ClusterRequest,
@@ -87,7 +88,7 @@ export function stackSetting(name: string, paths: readonly string[]) {
   return { at: ['stacks', name], value: paths.length > 1 ? paths : paths.join('') };
 }
 
-/** A file that the project's commands never deploy causes no error. */
+/** Lowers an error to a warning if the project's scripts never deploy the stack file of its service. */
 export function asDeployed(
   finding: Finding,
   stacks: readonly OpenStack[],

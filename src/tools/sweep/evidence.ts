@@ -1,4 +1,4 @@
-// What all runs of a sweep together have observed of one property.
+// Sums up what all runs of a sweep (a series of runs with one verdict) have observed about one property.
 
 import { distinctBy } from '../../lab/base/groups.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
@@ -14,24 +14,24 @@ export type Verdict = 'held' | FailedVerdict;
 export interface Tally {
   readonly verdict: Verdict;
   readonly held: number;
-  /** Violated, or not tested. */
+  /** The runs in which the property was violated or not tested. */
   readonly failed: number;
   readonly notJudged: number;
 }
 
 /** Part of the JSON summary of a campaign. Times are in microseconds. */
 export interface PropertyEvidence extends Tally, Omit<Observation, 'outages' | 'exposure' | 'obligations'> {
-  /** Those of all runs, each once. Absent if they were not recorded. */
+  /** What had to be tried for the property (obligations.ts), merged over all runs. Absent if not recorded. */
   readonly obligations?: readonly Obligation[];
-  /** How many runs exposed it. Absent if that was not recorded. */
+  /** In how many runs a fault hit a machine that the property depends on. Absent if that was not recorded. */
   readonly exposed?: number;
   /** How many outages ended. */
   readonly outages: number;
-  /** How many more exceeded the limit, which ended their runs. Absent if none did. */
+  /** How many further outages exceeded the time limit, which ended their runs. Absent if none did. */
   readonly overLimit?: number;
   /**
-   * The percentiles of both kinds, and the run of the longest. An outage over the limit counts as the longest, with the
-   * limit as its length. Absent if there was none.
+   * The percentiles of the lengths of all outages, and the run with the longest. An outage over the limit counts as the
+   * longest, with the limit as its length. Absent if there was no outage.
    */
   readonly recovery?: {
     readonly median: number;
@@ -88,7 +88,8 @@ function restsOnBootTime(seen: readonly PropertyOutcome[], obligations: readonly
   const runsWithReboot = seen.filter(({ assumesBoot }) => assumesBoot).length;
   if (runsWithReboot === 0) return false;
   if (runsWithReboot === seen.length) return true;
-  // A reboot that only some runs have is a random fault. However long it takes, it is no worse than a long loss.
+  // A reboot that only some runs have is a random fault. Its length does not matter if every machine was also lost for
+  // a long time, because no reboot is worse than that.
   const losses = obligations.filter((each) => isMachineLoss(each) && !each.costsQuorum);
   const hasTriedAllLosses = losses.length > 0 && leftOpen({ obligations: losses }).length === 0;
   return !hasTriedAllLosses;

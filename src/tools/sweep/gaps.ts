@@ -1,4 +1,5 @@
-// What a sweep has not shown, and the gaps that can be read from its outcomes alone.
+// Finds the gaps of a sweep (a series of runs with one verdict) from the outcomes of its runs. A gap is something that
+// the sweep has not shown, such as a kind of fault that was never injected. Reports list gaps as caveats.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import type { PropertyEvidence } from './evidence.ts';
@@ -9,7 +10,7 @@ import { unusedSettingIds } from './unused-settings.ts';
 
 /** Something that a sweep has not shown. */
 export interface Gap {
-  /** The ID of its caveat, if it is a note. Default: `not-exposed`. */
+  /** The ID of the gap's caveat, if it is reported as one. Default: `not-exposed`. */
   readonly id?: string;
   /** The properties that it affects. Default: the one that `subject` names, if any. */
   readonly properties?: readonly string[];
@@ -17,7 +18,7 @@ export interface Gap {
   readonly subject: string;
   readonly message: string;
   readonly remedy?: string;
-  /** Its caveat fails the test, unless it is accepted. */
+  /** Set if the gap's caveat fails the test, unless the user accepts the caveat. */
   readonly fails?: true;
 }
 
@@ -38,7 +39,7 @@ export function ownCaveats(
   const ofWorkload = outcomes
     .flatMap((each) => (hasFailed(each) ? [] : (each.workloadCaveats ?? [])))
     .map((caveat) => ({ subject: 'the workload', ...caveat, affects: [] }));
-  // A workload that has lost its own machine has no caveats.
+  // Ignore the runs that lost the machine on which the script runs, because they record no caveats.
   const complete = outcomes.filter(({ lostOwnMachine }) => lostOwnMachine === undefined);
   return groupsOf([...ofProperties, ...ofWorkload], ({ id, subject }) => [id, subject]).flatMap((alike) => {
     const failing = alike.find((each) => each.fails);
@@ -72,7 +73,7 @@ export function nearLimitGaps(property: string, within: number, slowest = 0): re
   return [{ id: 'near-limit', subject: property, properties: [property], message, remedy }];
 }
 
-/** The services of assertions that no run has exposed. */
+/** A gap for each service that an assertion checks, if no run had hit it with a fault before the assertion. */
 export function unexposedAssertions(outcomes: readonly RunOutcome[]): readonly Gap[] {
   if (outcomes.some(hasFailed)) return [];
   const services = new Set(outcomes.flatMap(({ asserted = {} }) => Object.keys(asserted)));
@@ -121,7 +122,7 @@ function staleGap({ run, unmatched }: RunOutcome): Gap {
   };
 }
 
-/** The first run whose workload passed only because a lost machine came back. */
+/** A gap for the first run in which the user's script passed only because a lost machine came back. */
 export function waitsForRepair(outcomes: readonly RunOutcome[]): readonly Gap[] {
   const waits = outcomes.flatMap(({ run, workload, waitedForRepair }) =>
     waitedForRepair !== undefined && workload.verdict === 'held' ? { run, ...waitedForRepair } : [],

@@ -1,4 +1,5 @@
-// A session that its clients have driven, such as a served swarm, judged as a sweep of one run.
+// Gives the verdicts on the properties of a session that outside clients have driven, as with `swarmlab serve`. It
+// treats the session as a series of one run, so the same rules and caveats apply as in other tests.
 
 import type { Session } from '../../lab/session/session.ts';
 import type { Assumption } from '../project/assumptions.ts';
@@ -11,12 +12,12 @@ import { sessionCaveats } from './unused-settings.ts';
 
 /** What `startSwarm` returns and `swarmlab serve --json` prints, so the keys are fixed. */
 export interface PropertyVerdict {
-  /** As it was stated. */
+  /** The text of the property, as it was stated. */
   readonly property: string;
   readonly verdict: Verdict;
-  /** Unless it held: what was observed, or why it was not tested. */
+  /** What was observed, or why the property was not tested. Absent if the property held. */
   readonly found?: string;
-  /** Unless it held: when, in microseconds of virtual time. */
+  /** When the property failed, in microseconds of virtual time. Absent if the property held. */
   readonly at?: number;
 }
 
@@ -68,7 +69,7 @@ export function reviewSession(
       failures.find((failure) => failure.property === property) ?? {};
     return { property, verdict, found, at };
   });
-  // The verdicts say what is wrong with the properties.
+  // Drop the problems of the judgement, because `verdicts` already reports each failed property.
   const { caveats, problems, warnings } = reviewed(
     { ...judgement, problems: [] },
     caveatsOf(judgement, guesses),

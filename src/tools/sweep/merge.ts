@@ -1,13 +1,13 @@
-// Decides whether the outputs of shards make up a whole sweep. Lines of several shards may be concatenated or
-// interleaved in one file, so the evidence is the summary lines: each says which runs its shard was to make, and
-// into how many shards the sweep is split.
+// A sweep (a series of runs with one verdict) can be split into shards, which run separately. This file checks that
+// their outputs make up the whole sweep. Lines of several shards may be concatenated or interleaved in one file, so it
+// relies on the summary lines: each says which runs its shard had to make, and how many shards there are.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import type { Gap } from './gaps.ts';
 import type { RunOutcome } from './outcome.ts';
 import { type Shard, type ShardRecord, seedsIn, seedsOfShard, seedsText, shardName } from './shard.ts';
 
-/** `campaign` is the ID of its sweep, which release 0.2.0 did not write. */
+/** `campaign` is the ID of the run's sweep. Release 0.2.0 did not write it. */
 export type ShardOutcome = RunOutcome & { readonly campaign?: string };
 
 export interface SummaryLine<R = ShardRecord> {
@@ -37,7 +37,7 @@ export interface ShardFormat<O = ShardOutcome, R = ShardRecord> {
   readonly sweeps: string;
   /** Whether a folder of shards may hold other JSON files. Default: each is taken for a shard. */
   readonly ignoresOtherJson?: true;
-  /** Other text, such as warnings in the same log, is skipped. */
+  /** Parses the output of shards. Skips other text, such as warnings in the same log. */
   read(text: string): Output<O, R>;
 }
 
@@ -94,7 +94,7 @@ interface ShardState {
   readonly seeds: readonly string[];
   readonly hasSummary: boolean;
   readonly hasBailed: boolean;
-  /** It did not finish, and which runs it should have made is unknown, as with `--for`. */
+  /** Whether the shard did not finish, and it is unknown which runs it should have made, as with `--for`. */
   readonly isOpenEnded: boolean;
 }
 
@@ -126,14 +126,14 @@ function shardsOf(summaries: readonly Summary[], present: ReadonlySet<string>): 
   });
 }
 
-/** The summary lines of an earlier release only count their seeds. */
+/** Confirms the seeds of release 0.2.0, whose summary lines only count them. Returns none if the count is wrong. */
 function confirmedWithoutRecord({ outcomes, summaries }: ShardFile): readonly string[] {
   const seeds = outcomes.filter(hasNoCampaign).map(({ run }) => run);
   const counted = summaries.reduce((sum, line) => sum + (line.run === undefined ? line.seeds : 0), 0);
   return counted >= new Set(seeds).size && counted <= seeds.length ? seeds : [];
 }
 
-/** Runs that are not named by seeds stand in the summary line of their shard. */
+/** Confirms the runs that are not named by seeds: they are stored inside their shard's summary line. */
 function confirmedInOneLine({ outcomes, summaries }: ShardFile): readonly string[] {
   const isOneLine = summaries.some(
     ({ run }) => run?.requested !== undefined && seedsIn(run.requested).length === 0,

@@ -1,4 +1,6 @@
-// Decides which caveats fail a test: by default, with `--strict` or `--fail-on caveat`, and despite `accept:`.
+// Decides which caveats fail a test that otherwise passes. A caveat is a limit on what the test has shown, such as a
+// guess. Some caveats fail by default, and all do with `--fail-on caveat`, unless `accept:` lists them. `--strict` also
+// fails a test that uses something that is not simulated.
 
 import { count } from '../../lab/base/wording.ts';
 import type { CaveatAcceptance } from '../project/load/settings.ts';
@@ -19,9 +21,9 @@ export interface CaveatOptions {
 export interface Review<C extends Caveat = Caveat> {
   /** Each accepted caveat has the reason for which it is accepted. */
   readonly caveats: readonly C[];
-  /** Why a result that would pass does not. */
+  /** The reasons why an otherwise passing result fails. */
   readonly problems: readonly Gap[];
-  /** One for each entry that accepts nothing. */
+  /** One warning for each entry under `accept:` that no longer matches a caveat. */
   readonly warnings: readonly string[];
 }
 
@@ -62,7 +64,7 @@ function problemOf({ id, subject = id, text, remedy }: Caveat): Gap {
   };
 }
 
-/** The judgement with its caveats. It does not pass if the options allow none of them. */
+/** Adds the caveats to a judgement. Turns `held` into `not tested` if a caveat, or `strict`, fails the test. */
 export function reviewed<J extends Judgement>(
   judgement: J,
   caveats: readonly Caveat[],
@@ -86,12 +88,13 @@ export function openCaveats(caveats: readonly Caveat[] = []): readonly Caveat[] 
   return caveats.filter(({ accepted }) => accepted === undefined);
 }
 
-/** The guesses that every command has, if it tests the project at all. */
+/** The IDs of the guesses that every command reports for a project. */
 const commonGuesses = ['swarm-size', 'startup-time'];
 
 /**
- * All commands share `swarmlab.yml`, so an entry that accepts nothing here may be needed by another. It is left over
- * only if it is an option of this test, or if this test would have had its caveat.
+ * Whether an entry under `accept:` is obsolete. All commands share `swarmlab.yml`, so an entry that matches nothing
+ * here may be needed by another command. It is obsolete only if it is an option of this test, or if this test would
+ * report its caveat if the cause still existed.
  */
 function isLeftOver(entry: CaveatAcceptance, caveats: readonly Caveat[]): boolean {
   if (caveats.some((caveat) => accepts(entry, caveat))) return false;
@@ -103,7 +106,7 @@ function accepts({ caveat, subject }: CaveatAcceptance, given: Caveat): boolean 
   return caveat === given.id && (subject === undefined || subject === given.subject);
 }
 
-/** The reasons are left empty, so that pasting alone accepts nothing. */
+/** The message with the lines to paste under `accept:`. Their reasons are empty, so pasting alone accepts nothing. */
 function pasteText(open: readonly Caveat[]): string {
   const entries = open.map(({ id, subject }) => `  - { ${keysText({ caveat: id, subject })}, reason: "" }`);
   return [

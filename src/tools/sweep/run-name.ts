@@ -1,4 +1,4 @@
-// The name of a run that has given faults, from which any process can make it.
+// Names a run as `SEED @ FAULTS`. The name alone is enough for any process to execute the run.
 
 export interface RunIdentity {
   readonly seed: string;

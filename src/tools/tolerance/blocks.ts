@@ -1,8 +1,9 @@
-// Divides the runs of a tolerance search into blocks, and among shards.
-//
-// The near misses of a block compete for one budget, so choosing among them takes every outcome of the block. A
-// shard that has a near miss therefore runs the rest of its block. The blocks do not depend on the shards, and so
-// the verdict does not either. Their size limits how much a shard repeats of the others' work.
+// Divides the runs of a tolerance search, which makes every small set of machines fail, into blocks. Also divides them
+// among shards: parts of the search that run separately.
+// A near miss is a run that came close to a time limit, and is repeated with more seeds. The near misses of a block
+// share one budget, so choosing among them needs every outcome of the block. A shard that has a near miss therefore
+// runs the rest of its block. The blocks do not depend on the shards, so the verdict does not either. The block size
+// limits how much of the other shards' work a shard repeats.
 
 import { type FailureSet, type NamedSets, runsOf, setsIn } from '../search/cases/named-sets.ts';
 import type { Shard } from '../sweep/shard.ts';
@@ -15,7 +16,7 @@ export interface Block {
   runs: number;
 }
 
-/** Only the first block mixes sizes, so a set never competes with one whose subset may fail in another block. */
+/** Only the first block mixes set sizes. So no set shares a budget with a set that another block's result may skip. */
 export function blocksOf(plan: NamedSets): readonly Block[] {
   const blocks: Block[] = [];
   for (const set of setsIn(plan)) {
@@ -35,8 +36,8 @@ export function blocksOf(plan: NamedSets): readonly Block[] {
 }
 
 /**
- * For each block, which of its runs belong to a shard. Shards take turns in the first block, so that each learns
- * of small sets that fail. Of the other runs each takes one range, which overlaps few blocks.
+ * For each block, which of its runs belong to a shard. The first block is dealt round-robin, so that each shard learns
+ * of small sets that fail. Each shard takes one contiguous range of the other runs, which overlaps few blocks.
  */
 export function shareOf(blocks: readonly Block[], { number, of }: Shard): readonly (readonly boolean[])[] {
   const later = blocks.slice(1).reduce((sum, { runs }) => sum + runs, 0);

@@ -1,4 +1,4 @@
-// The properties of a search for which the user gives none.
+// Chooses the properties that `swarmlab tolerance` checks if the user states none, such as that each service runs.
 
 import { compareNames } from '../../lab/base/name-order.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
@@ -11,7 +11,7 @@ import type { Deployments } from '../project/workload.ts';
 import { dataProperties } from '../run/data-services.ts';
 import type { ToleranceFault } from './result.ts';
 
-/** Empty if `swarmlab.yml` has properties. */
+/** The default properties for a project's stacks. Empty if `swarmlab.yml` has properties. */
 export function defaultsOfProject(deployments: Deployments, fault: ToleranceFault): readonly string[] {
   const defaults = deployments
     .defaultProperties()
@@ -20,7 +20,7 @@ export function defaultsOfProject(deployments: Deployments, fault: ToleranceFaul
   return defaults.length === 0 ? [] : [...defaults, ...requestProperties(services, fault)];
 }
 
-/** @param session at the end of a run without faults */
+/** The default properties for a script or scenario. `session` must be at the end of a run without faults. */
 export function defaultsOfWorkload(session: Session, fault: ToleranceFault): readonly string[] {
   const services = longRunningIn(session).toSorted((a, b) => compareNames(a.name, b.name));
   return [
@@ -40,7 +40,7 @@ function requestProperties(services: readonly NamedSpec[], fault: ToleranceFault
   return keepsContainers(fault) ? published.map(({ name }) => `${name} responds within 2m`) : [];
 }
 
-/** Whether a fault hits only the network, which counting containers does not show. */
+/** Whether a fault hits only the network. Containers then keep running, so only requests can show the outage. */
 export function keepsContainers(fault: ToleranceFault): boolean {
   const { impact } = faultKindRecords[kindOf(fault)];
   return impact === 'disconnection' || impact === 'degraded network';

@@ -1,4 +1,6 @@
-// The answer of a search for one property: how many failures it tolerates, and the minimal sets that break it.
+// Computes the result of `swarmlab tolerance` for one property: how many failures the property tolerates, and the
+// minimal sets of failing machines that break it. A run "exposes" a property if a fault hits a machine that the
+// property depends on. A near miss is a run whose recovery came close to the time limit.
 
 import { literalOf } from '../../lab/base/literal.ts';
 import { count } from '../../lab/base/wording.ts';
@@ -36,7 +38,7 @@ export interface PropertyAnswer {
   readonly answer: PropertyTolerance;
   /** A property that tolerates some failures counts as held, so that it keeps its caveats. */
   readonly evidence: readonly PropertyEvidence[];
-  /** Without the open obligations, which several properties may share. */
+  /** What the search has not shown. Omits the untried faults (sweep/obligations.ts), which properties may share. */
   readonly gaps: readonly Gap[];
   readonly notes: readonly string[];
   /** The sets that got further seeds after a near miss. */
@@ -53,8 +55,8 @@ const unconditional: Conditions = {
 };
 
 /**
- * @param all smallest first
- * @param isCutShort the search has ended early, so it may not have repeated its near misses
+ * @param all the runs of each set, smallest set first
+ * @param isCutShort whether the search has ended early, so that it may not have repeated its near misses
  */
 export function propertyAnswer(
   plan: SearchPlan,
@@ -63,8 +65,8 @@ export function propertyAnswer(
   isCutShort: boolean,
 ): PropertyAnswer {
   const { text, within, baseline, flags } = property;
-  // The option `replay` stays in a test and runs before each search, so it follows the labels. A command
-  // repeats one exact run.
+  // The option `replay` stays in the user's test while the swarm changes, so it names zones by their labels. A replay
+  // command repeats one exact run, so it names machines.
   const followsLabels = plan.needsTypeScript && plan.by !== undefined;
   const replay: Replay = ({ seed, faults, zones = [] }) =>
     replayLine(plan, { ...flags, seed, faults: followsLabels ? withZoneLabels(faults, zones) : faults });
@@ -82,7 +84,7 @@ export function propertyAnswer(
     false,
   );
   const problems = whole.problems.filter(({ subject }) => subject === text);
-  // A set that was not tried may expose the property.
+  // If the search ended early, do not report the property as never exposed: an untried set may expose it.
   const gaps = whole.notes.filter(
     ({ subject, properties }) =>
       subject === text && properties === undefined && !(isCutShort && whole.properties[0]?.exposed === 0),
@@ -118,7 +120,9 @@ export function propertyAnswer(
   };
 }
 
-/** Judges each set of which no part breaks the property. So every set that breaks it is minimal. */
+/**
+ * Judges the sets in order, and skips the supersets of a failing set. So every failing set in the result is minimal.
+ */
 function judgeSets({ text, baseline }: PropertyPlan, all: readonly SetRuns[]): readonly SetJudgement[] {
   const failsWithoutFault = baseline !== undefined;
   if (failsWithoutFault) return [];
@@ -158,7 +162,7 @@ function setResultOf(judgement: SetJudgement): SetResult {
 
 function counterexampleOfSet(judgement: SetJudgement, replay: Replay): Counterexample | undefined {
   const { setRuns, violated } = judgement;
-  // A failure that the script's own machine explains must not hide another.
+  // Prefer a run that did not fail merely because the script's own machine was lost, as that could hide a real failure.
   const run = violated.find(({ ownMachine }) => ownMachine === undefined) ?? violated[0];
   return run && counterexampleOf(setRuns.set, run, conditionsOf(judgement, run), replay);
 }

@@ -1,4 +1,5 @@
-// Plans the search for one property: the flags of its replay commands, and whether it holds without faults.
+// Plans `swarmlab tolerance` for one property: finds out whether the property holds without faults, and chooses the
+// `swarmlab run` flags that replay its runs. A baseline is the run of one seed without faults.
 
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
@@ -19,7 +20,7 @@ export interface PropertyContext extends Pick<SearchPlan, 'inTurn' | 'fault'> {
   readonly baselines: readonly SeedBaseline[];
   /** The properties that the search states besides the file's own. */
   readonly added: readonly string[];
-  /** Those that `swarmlab run` states by itself if it is given none. */
+  /** The properties that `swarmlab run` states by itself if it is given none. */
   readonly implied: readonly string[];
 }
 
@@ -40,14 +41,15 @@ function replayFlags(
   results: readonly PropertyResult[],
   { spec, baselines, added, implied, inTurn, fault }: PropertyContext,
 ): PropertyPlan['flags'] {
-  // A property changes a run by its requests, or by making it longer. If none does, the others are left out.
+  // A property can change a run, by sending requests or by making it longer. If no property does, the replay needs to
+  // state only this property.
   const isEventual = results.some(({ operator }) => operator === 'eventually');
   const intrudingKinds = ['responds', 'success', ...(spec.project ? [] : ['keeps its data'])];
   const intrudes = (each: string): boolean => intrudingKinds.includes(parseProperty(each).condition.kind);
   const standsAlone = !isEventual && added.includes(text) && !added.some(intrudes);
   const stated = standsAlone ? [text] : added;
 
-  // `swarmlab run` allows the quorum more time, which makes no difference if the managers never return.
+  // The default quorum property of `swarmlab run` has a longer limit. That matters only if managers can return.
   const isQuorum = text === quorumProperty(baselines[0]?.checked.run.session.swarm.machines);
   const needsOwnLimit = isQuorum && (fault !== 'crash' || inTurn !== undefined);
   const isImplied = equalData(stated, implied) && !needsOwnLimit;
@@ -64,7 +66,7 @@ function replayFlags(
   };
 }
 
-/** Undefined if the property holds in the run without faults, and still applies when faults begin. */
+/** How the property fails without faults. Undefined if it holds, and is still monitored when faults begin. */
 function failureWithoutFaults(
   text: string,
   { seed, first: { start, ended }, checked, outcome, repeats }: SeedBaseline,

@@ -1,4 +1,5 @@
-// Prepares the searches of shards again, so that their merge can explain its counterexamples.
+// `swarmlab tolerance merge` combines the results of shards: parts of a search that ran separately. This file prepares
+// the same searches again from the user's files, so that the merge can rerun and explain the failures.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { sourceHash } from '../campaign/setup.ts';
@@ -28,7 +29,7 @@ async function prepareAgain({
   for (const [i, { file, name }] of plans.entries()) {
     const test = tests?.[i];
     if (test === undefined) throw new ScenarioFailure('an earlier release has written the shards');
-    // The name comes from a shard, so the file is checked before any of it runs.
+    // The file name comes from a shard, which is not trusted, so check the file before any of its code runs.
     const { spec } = readSource(file, test.options);
     if (sourceHash(spec) !== test.source)
       throw new ScenarioFailure(`${name} has changed since the shards ran`);

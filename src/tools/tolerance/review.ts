@@ -1,4 +1,4 @@
-// What `--strict` and `--fail-on caveat` make of the answer of a search.
+// Applies `--strict`, `--fail-on caveat` and `accept:` (sweep/review.ts) to the results of `swarmlab tolerance`.
 
 import { notSimulatedIn, strictProblem } from '../run/not-simulated.ts';
 import { caveatsMember } from '../sweep/caveats.ts';
@@ -8,12 +8,12 @@ import type { FileTolerance, ToleranceReport } from './result.ts';
 
 export interface ReviewedReport {
   readonly report: ToleranceReport;
-  /** Why it does not pass, whatever it tolerates. */
+  /** The reasons why the search fails, however many failures are tolerated. */
   readonly problems: readonly string[];
   readonly warnings: readonly string[];
 }
 
-/** @param answers each with the options for its file */
+/** @param answers the result of each file, with the options for that file */
 export function reviewedReport(
   answers: readonly (readonly [FileTolerance, CaveatOptions])[],
 ): ReviewedReport {

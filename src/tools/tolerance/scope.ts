@@ -1,4 +1,5 @@
-// What can fail in a search: its candidates, which are machines or the values of a label.
+// Determines the candidates of `swarmlab tolerance`: the units that the search makes fail. A candidate is a machine or,
+// with the option `by`, all machines that share one value of a label, such as a zone.
 
 import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
 import { compareNames } from '../../lab/base/name-order.ts';

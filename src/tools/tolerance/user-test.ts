@@ -1,4 +1,5 @@
-// A tolerance search as the test that a fix must pass (diagnosis/user-test.ts).
+// Lets the search for a fix (diagnosis/user-test.ts) repeat `swarmlab tolerance` with a proposed fix applied, to verify
+// that the fix makes the test pass.
 
 import { count } from '../../lab/base/wording.ts';
 import { replayOf, type UserTest } from '../diagnosis/user-test.ts';
@@ -28,7 +29,7 @@ export function toleranceTest(
     },
     repeat: async (change, onRun) => {
       const { plan, runner } = await planWith(change, size);
-      // A property that fails without faults is left out of the runs of the sets.
+      // Report the runs without faults too, because a property that fails in them is left out of the later runs.
       for (const { seed } of plan.seeds) {
         const { outcome, repeats } = await runner.baseline(seed);
         await onRun(outcome, replayOf(subject, seed, 'none'));

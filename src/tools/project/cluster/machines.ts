@@ -17,9 +17,9 @@ export interface Machine {
 /** The placement requirements of a service. */
 export interface Placement {
   readonly constraints: readonly Constraint[];
-  /** Whether it has files that are local to a machine. */
+  /** Whether the service mounts files that are local to a machine. */
   readonly isBound: boolean;
-  /** Whether it is meant to run once, even as a global service: it has a fixed hostname or is a single writer. */
+  /** Whether the service is meant to run once, even if global: it has a fixed hostname or is a single writer. */
   readonly isSingle: boolean;
   /** Equal for the services that may form one cluster. */
   readonly cluster: string | undefined;
@@ -29,7 +29,7 @@ export interface Placement {
   readonly maxPerMachine: number | undefined;
 }
 
-/** A generated machine gets the ID or address in a constraint as its name. */
+/** Whether a constraint field identifies one machine. A generated machine gets that ID or address as its name. */
 export function namesMachine(field: Constraint['field']): boolean {
   return field === 'hostname' || field === 'id' || field === 'ip';
 }
@@ -38,7 +38,10 @@ export function isManagerName(hostname: string): boolean {
   return /manager|master|leader|mgr/i.test(hostname);
 }
 
-/** The platform of each machine that needs another than the default. Other platforms get workers of their own. */
+/**
+ * The platforms by machine name, for services that need a platform other than `linux/x86_64`. If only one Linux
+ * platform is needed, all machines get it. Otherwise the workers after the first get the needed platforms in turn.
+ */
 export function platformsFor(
   placed: readonly Placement[],
   machines: readonly Machine[],
@@ -77,7 +80,7 @@ export function machinesFor(
   const named = new Set(
     constraints.flat().flatMap(({ field, value }) => (field === 'hostname' ? [value] : [])),
   );
-  // A service that needs a role decides that of the machine that it shares with others.
+  // Handle services with a role constraint first, so that a machine that several services name gets that role.
   const hasRole = (all: readonly Constraint[]): number => Number(all.some(({ field }) => field === 'role'));
   for (const all of constraints.toSorted((a, b) => hasRole(b) - hasRole(a))) {
     for (const { field, operator, value } of all) {

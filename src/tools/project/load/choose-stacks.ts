@@ -1,4 +1,4 @@
-// Chooses the stacks that the files of a folder suggest: which files belong together, and their names.
+// Guesses the stacks of a folder from its stack files alone: which files belong together, and each stack's name.
 
 import type { FoundFile } from './find-files.ts';
 import { folderOf } from './folder.ts';
@@ -8,7 +8,7 @@ export interface FoundStack {
   readonly name: string;
   /** The stack file, and its overrides. */
   readonly paths: readonly string[];
-  /** Other lists of files that could as well be the stack. */
+  /** Alternatives to `paths`: other lists of files that could also be this stack. */
   readonly rivals: readonly (readonly string[])[];
 }
 
@@ -18,7 +18,7 @@ const production = /^prod(?:uction)?$/;
 const development = /^(?:dev|development|local|tests?|ci|debug|staging|stg|uat|examples?|samples?)$/;
 const retired = /^(?:old|archived?|deprecated|broken|untested|unused|disabled)$/;
 
-function wordsOf(text: string): readonly string[] {
+function pathWords(text: string): readonly string[] {
   return (
     text
       .toLowerCase()
@@ -27,42 +27,42 @@ function wordsOf(text: string): readonly string[] {
   );
 }
 
-function says({ path }: FoundFile, pattern: RegExp): boolean {
-  return wordsOf(path).some((word) => pattern.test(word));
+function hasPathWord({ path }: FoundFile, pattern: RegExp): boolean {
+  return pathWords(path).some((word) => pattern.test(word));
 }
 
 export function isForDevelopment(text: string): boolean {
   return environmentOf(text) !== undefined;
 }
 
-/** Such as `local` for `local/proxy/up.sh`. */
+/** The word in a path that names a development environment, such as `local` in `local/proxy/up.sh`. */
 export function environmentOf(text: string): string | undefined {
-  return wordsOf(text).find((word) => development.test(word));
+  return pathWords(text).find((word) => development.test(word));
 }
 
-/** Whether a word in its path says that it is not part of the real system. */
+/** Whether a word in the file's path, such as `dev` or `old`, marks the file as not used in production. */
 export function isSetAside(file: FoundFile): boolean {
-  return says(file, development) || says(file, retired);
+  return hasPathWord(file, development) || hasPathWord(file, retired);
 }
 
 export function isForProduction(text: string): boolean {
-  return wordsOf(text).some((word) => production.test(word));
+  return pathWords(text).some((word) => production.test(word));
 }
 
-/** From the name of the file, or else of the nearest folder that says something. */
+/** A stack name from the file name or, if that is generic, from the nearest folder whose name is not generic. */
 function nameOf({ path }: FoundFile, root: string): string {
-  const isTelling = (word: string): boolean =>
+  const isSpecific = (word: string): boolean =>
     word !== 'override' && !generic.test(word) && !production.test(word);
   const words = [root, ...path.split('/')]
-    .map((part) => wordsOf(part).filter(isTelling))
+    .map((part) => pathWords(part).filter(isSpecific))
     .findLast(({ length }) => length > 0);
-  // Docker limits the names of a stack's objects.
+  // Keep the name short, because it prefixes the names of the stack's objects, whose length Docker limits.
   return (
     words?.filter((_, i) => i === 0 || words.slice(0, i + 1).join('-').length <= 24).join('-') ?? 'stack'
   );
 }
 
-/** Those that pass the test, or all if none does. */
+/** Returns the files that pass the test, or all files if none passes. */
 function preferring(files: readonly FoundFile[], test: (file: FoundFile) => boolean): readonly FoundFile[] {
   return files.some(test) ? files.filter(test) : files;
 }
@@ -73,18 +73,19 @@ function areRelated(one: FoundFile, other: FoundFile): boolean {
   );
 }
 
-/** Routers of one name cancel each other, so such files are not meant for one swarm. */
+/** Whether two related files are alternatives: both define a Traefik router of one name, which would conflict. */
 function areVariants(one: FoundFile, other: FoundFile): boolean {
   return areRelated(one, other) && one.routers.some((name) => other.routers.includes(name));
 }
 
-/** Whether a file makes sense only on top of another: it lacks images, or is named as a variant and lacks services. */
+/** Whether `file` overrides `base`: it lacks images, is named `override`, or is for production and lacks services. */
 function overrides(file: FoundFile, base: FoundFile, root: string): boolean {
   if (file === base || !areRelated(file, base)) return false;
   if (file.partial.some((name) => base.partial.includes(name) || !base.services.includes(name))) return false;
   if (file.partial.length > 0) return !file.needsBuild;
   const isVariant =
-    says(file, /^override$/) || (says(file, production) && file.services.length < base.services.length);
+    hasPathWord(file, /^override$/) ||
+    (hasPathWord(file, production) && file.services.length < base.services.length);
   return isVariant && nameOf(file, root) === nameOf(base, root);
 }
 
@@ -123,15 +124,18 @@ export function chooseStacks(all: readonly FoundFile[], root: string): readonly 
 
 const preferences = [
   (file: FoundFile) => file.isForSwarm,
-  (file: FoundFile) => says(file, /^(?:stack|swarm)$/),
-  (file: FoundFile) => says(file, production),
+  (file: FoundFile) => hasPathWord(file, /^(?:stack|swarm)$/),
+  (file: FoundFile) => hasPathWord(file, production),
 ];
 
 function pathsOf(files: readonly FoundFile[]): readonly string[] {
   return files.map(({ path }) => path);
 }
 
-/** Variants share a name: that of their folder if they are alone in it, and else the shortest of theirs. */
+/**
+ * The stack name for a file. Variants share one name: their folder's name if the folder has no other stack file, and
+ * otherwise the shortest of their own names.
+ */
 function commonName(file: FoundFile, bases: readonly FoundFile[], root: string): string {
   const beside = bases.filter(({ path }) => folderOf(path) === folderOf(file.path));
   const variants = beside.filter((other) => areVariants(file, other));
@@ -140,7 +144,10 @@ function commonName(file: FoundFile, bases: readonly FoundFile[], root: string):
   return variants.map((each) => nameOf(each, root)).reduce((a, b) => (b.length < a.length ? b : a));
 }
 
-/** Others may name a network of the stack, as `edge_public` names `public` of the stack `edge`. */
+/**
+ * The stack name that other files expect, if any. For example, if this file defines the network `public`, and another
+ * file uses the external network `edge_public`, the name is `edge`.
+ */
 function expectedName(
   file: FoundFile,
   files: readonly FoundFile[],

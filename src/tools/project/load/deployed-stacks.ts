@@ -1,4 +1,5 @@
-// Chooses among the deploy commands of a project. Its scripts overlap: one calls another, or is a variant of it.
+// Derives one list of stacks from the `docker stack deploy` commands that a project's scripts and documents contain.
+// The same stack often occurs several times, because one script calls another, or is a variant of it.
 
 import { distinctBy, groupsOf } from '../../../lab/base/groups.ts';
 import { baseName } from '../../../simulation/text/path.ts';
@@ -14,7 +15,7 @@ export interface DeployedStack extends FoundStack {
   readonly run: Run;
 }
 
-/** The most trustworthy first. Those for development count only if there are no others. */
+/** Sorts the runs, most trustworthy first. Drops the runs for development, unless no other run deploys a stack. */
 export function rankedRuns(runs: readonly Run[]): readonly Run[] {
   const labelOf = ({ path, title = '' }: Run): string => `${path} ${title}`;
   const others = runs.filter(
@@ -22,7 +23,7 @@ export function rankedRuns(runs: readonly Run[]): readonly Run[] {
   );
   const stacksOf = (some: readonly Run[]): number =>
     new Set(some.flatMap(({ deploys }) => deploys.map(({ paths }) => paths[0]))).size;
-  // Of several environments for development, the most complete one is taken.
+  // If only development environments exist, prefer the environment with the most stacks.
   const environments = groupsOf(runs, (run) => environmentOf(labelOf(run)));
   const sizes = new Map(environments.flatMap((own) => own.map((run) => [run, stacksOf(own)] as const)));
   const hasOthers = stacksOf(others) > 0;
@@ -37,9 +38,9 @@ export function rankedRuns(runs: readonly Run[]): readonly Run[] {
 }
 
 /**
- * In the order of the commands.
- * @param runs as `rankedRuns` returns them
- * @param guessed the stacks that the files alone suggest, for their names
+ * Returns the stacks in the order of their deploy commands.
+ * @param runs the result of `rankedRuns`
+ * @param guessed the stacks that the files alone suggest. They supply a name if a command has none
  */
 export function deployedStacks(
   runs: readonly Run[],
@@ -54,7 +55,7 @@ export function deployedStacks(
     guessed.find((stack) => [stack.paths, ...stack.rivals].flat().includes(paths[0] ?? ''))?.name ?? '';
   const isUnfit = ({ paths }: Pick<FoundStack, 'paths'>): boolean =>
     files.some(({ path, missesLabels }) => missesLabels && paths.includes(path));
-  // A document about a proxy that cannot read the labels of the other files is out of date.
+  // A document is probably out of date if it deploys a Traefik version that cannot read the other files' labels.
   const staleness = (stack: DeployedStack): number =>
     stack.run.kind === 'example' ? Number(stack.run.deploys.some(isUnfit)) + Number(isUnfit(stack)) : 0;
   const all = runs
@@ -81,8 +82,9 @@ export function deployedStacks(
 }
 
 /**
- * A script may take the name from an argument, or from the folder in which it runs. A git hook runs elsewhere than
- * where it is kept. Another script that states the name knows better.
+ * The stack name of a command, or undefined if it is unknown. The name may be missing because it is an argument, or
+ * wrong because it comes from the script's folder (a git hook runs in another folder). In both cases, prefer the name
+ * that another script states for the same file.
  */
 function nameOf(command: DeployCommand, run: Run, runs: readonly Run[]): string | undefined {
   const isStated = ({ name = '', paths: [path = ''] }: DeployCommand, own: Run): boolean =>
@@ -95,13 +97,16 @@ function nameOf(command: DeployCommand, run: Run, runs: readonly Run[]): string 
   return [stated?.name, command.name].find((name) => isStackName(name ?? ''));
 }
 
-/** A script may deploy one file under several names. Two scripts, or two examples, only disagree about the name. */
+/**
+ * Whether the stack's files are already chosen under another name. One script may deploy a file under several names, so
+ * that is no repeat. Two scripts, or two examples, are assumed to mean the same stack.
+ */
 function repeats(stack: DeployedStack, chosen: readonly DeployedStack[]): boolean {
   const others = chosen.filter(({ run }) => run !== stack.run || run.kind === 'example');
   return stack.paths.every((path) => others.some(({ paths }) => paths.includes(path)));
 }
 
-/** Such a stack may be the servers that build and test, and not a copy of the system for them. */
+/** A stack named `ci` may be the production CI server itself, instead of a copy of the system for testing. */
 function isNamedCi({ name }: Pick<DeployCommand, 'name'>): boolean {
   return name === 'ci';
 }
@@ -113,7 +118,10 @@ function isVariantForDevelopment(stack: DeployedStack, all: readonly DeployedSta
   return isMarked(stack) && all.some((other) => !isMarked(other) && isAlternative(other));
 }
 
-/** A second deployment under one name adds its services. Merged files take their relative paths from the first. */
+/**
+ * Handles a second deployment that adds other services under the same name. Merges the files only if they are in one
+ * folder and one run, because Docker resolves relative paths from the first file. Otherwise uses `ownName`.
+ */
 function asAddition(stack: DeployedStack, namesake: DeployedStack, ownName: string): DeployedStack {
   const isBeside = folderOf(stack.paths[0] ?? '') === folderOf(namesake.paths[0] ?? '');
   if (isBeside && stack.run === namesake.run)
@@ -121,13 +129,13 @@ function asAddition(stack: DeployedStack, namesake: DeployedStack, ownName: stri
   return ownName === stack.name ? namesake : { ...stack, name: ownName };
 }
 
-/** In one script, the later deployment replaces the earlier. The files of another script are an alternative. */
+/** Picks one of two deployments of a stack: within one script the later, else the first, with the second as a rival. */
 function oneOf(first: DeployedStack, second: DeployedStack): DeployedStack {
   if (first.run === second.run && first.run.kind !== 'example') return second;
   return withRivals(first, [second.paths]);
 }
 
-/** A list without a further file is no alternative. */
+/** Adds lists of files to the stack's alternatives. Skips a list whose files the stack already has. */
 export function withRivals(stack: DeployedStack, lists: FoundStack['rivals']): DeployedStack {
   const others = lists.filter((paths) => paths.some((path) => !stack.paths.includes(path)));
   const rivals = distinctBy([...stack.rivals, ...others], (paths) => paths);

@@ -1,4 +1,4 @@
-// The files of variables that belong to a stack in a folder: `.env`, or else its example.
+// Reads a stack's variables from the env files in its project: `.env`, or else an example such as `.env.example`.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { parseEnvFile } from '../../../simulation/docker/compose/project/env-file.ts';
@@ -9,9 +9,9 @@ import { below, folderOf, type ProjectFolder } from './folder.ts';
 /** A value that the user has not given, with its source. */
 export interface FoundValue {
   readonly value: string;
-  /** The file of variables. Absent for a value from a command. */
+  /** The env file. Absent if a deploy command sets the value. */
   readonly file?: string;
-  /** Whether the user is meant to replace it. */
+  /** Whether the value is only an example, which the user is meant to replace. */
   readonly isExample: boolean;
 }
 
@@ -26,8 +26,8 @@ export function originalOf(example: string): string | undefined {
 }
 
 /**
- * From the folder of a stack file, and those above it in the project. A nearer file overrides the others, and a
- * real one all examples.
+ * Reads the env files in the folder of a stack file, and in the project folders above it. A nearer file overrides a
+ * farther file, and a real file overrides all example files.
  */
 export function valuesBeside(
   folder: ProjectFolder,
@@ -61,12 +61,15 @@ export function readValues(text: string, known: ReadonlyMap<string, string>): Re
   return values;
 }
 
-/** False for nothing, for `<your domain>`, and for what an unset variable leaves of `app.$DOMAIN` or `app:$TAG`. */
+/**
+ * False for an empty value, a placeholder such as `<your domain>`, and a value that an unset variable has cut short,
+ * such as `app.` from `app.$DOMAIN`.
+ */
 export function isFilledIn(value: string): boolean {
   return !/^$|<.*>|^\/path\/to\b|\{\{.*\}\}|^[\w./-]+[.:]$/.test(value);
 }
 
-/** Nobody has named the file, so a line that only a shell understands is passed over. */
+/** Parses an env file, and skips lines that only a shell understands. They are no error: the user did not name it. */
 function validAssignments(text: string): ReturnType<typeof parseEnvFile> {
   const parse = (part: string) =>
     attempt(ScenarioFailure, () => parseEnvFile(part, () => new ScenarioFailure('')));

@@ -7,22 +7,24 @@ import { yamlPath } from './file-names.ts';
 import type { ProjectFolder } from './folder.ts';
 
 export interface FoundFile {
-  /** Below the folder, with `/`. */
+  /** Relative to the project's folder, with `/` as the separator. */
   readonly path: string;
   readonly services: readonly string[];
-  /** Those for which it has no image. */
+  /** The services that have no `image` in this file. */
   readonly partial: readonly string[];
-  /** Whether one of those is built, which only Docker Compose does. */
+  /** Whether a service in `partial` has `build:`, which only Docker Compose supports. */
   readonly needsBuild: boolean;
   /** Whether a service has `deploy:`. */
   readonly isForSwarm: boolean;
-  /** The names of its Traefik routers. A name with a variable can differ between stacks, so its rule follows it. */
+  /**
+   * The names of the file's Traefik routers. A name with a variable can differ between stacks, so it includes the rule.
+   */
   readonly routers: readonly string[];
-  /** Whether it has a Traefik of another generation than the labels of most other files. */
+  /** Whether the file runs a Traefik version that cannot read the labels of most other files. */
   readonly missesLabels: boolean;
   /** Whether a service has `container_name:`, which only Docker Compose takes. */
   readonly namesContainers: boolean;
-  /** The keys of the networks that get the name of its stack, and the names of those that it expects. */
+  /** `own`: the keys of the networks that Docker prefixes with the stack name. `external`: the external names. */
   readonly networks: { readonly own: readonly string[]; readonly external: readonly string[] };
 }
 
@@ -46,7 +48,7 @@ const traefik = {
   later: { image: /^[^#\n]*image:.*\btraefik:v?[2-9]/m, label: /^[^#\n]*traefik\.http\.routers\./m },
 };
 
-/** Matches the image of the generation for which fewer services have labels. */
+/** A pattern for the image of the Traefik generation whose labels fewer files use. Undefined for a tie. */
 function unfitTraefik(texts: readonly string[]): RegExp | undefined {
   const others = texts.filter((text) => !traefik.first.image.test(text) && !traefik.later.image.test(text));
   const users = (label: RegExp): number => others.filter((text) => label.test(text)).length;
@@ -74,7 +76,10 @@ const serviceKeys = [
   'logging',
 ];
 
-/** Other tools have a key `services` too. A stack file with broken YAML counts, so that its mistake is reported. */
+/**
+ * Returns the file's summary, or nothing if it is not a stack file: other tools have a key `services` too. A stack file
+ * with invalid YAML is included, so that its error is reported.
+ */
 function summaryOf(path: string, text: string, unfitProxy: RegExp | undefined): readonly FoundFile[] {
   if (!/^["']?services["']?\s*:/m.test(text)) return [];
   const content = contentOf(text);

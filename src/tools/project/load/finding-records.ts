@@ -1,7 +1,8 @@
-// One record for each finding of the stack check. Reports, SARIF, the grid and `accept:` in `swarmlab.yml` read it.
+// Describes each kind of finding: a problem that `swarmlab check` reports. That command tests a stack in trials, each
+// of which simulates one failure or operation. Reports, SARIF and `accept:` in `swarmlab.yml` use these records.
 
 export interface FindingRecord {
-  /** What it means, without a full stop. Code scanning shows it beside a result, with the usual remedy. */
+  /** What the finding means, without a full stop. Code scanning shows it beside a result, together with `remedy`. */
   readonly summary: string;
   readonly remedy: string;
   /**
@@ -11,12 +12,13 @@ export interface FindingRecord {
    */
   readonly symptom?: 'lost data' | 'endangered data' | 'missing replicas' | 'lost requests';
   /**
-   * Decides which findings are reported as one. `local files`: those of one mount, whatever their names, because one
-   * change such as shared storage removes them all. `shared`: those with the same reason, such as one full network.
-   * `varies`: the name does not tell the cause, so the reasons must agree too. Default: the same key in the file.
+   * Decides which findings are reported as one. `local files`: all findings about one mount, whatever their names,
+   * because one change such as shared storage removes them all. `shared`: all findings with the same reason, such as
+   * one full network. `varies`: findings with the same name and the same reason, because the name alone does not
+   * identify the cause. Default: findings about the same key in the stack file.
    */
   readonly cause?: 'local files' | 'shared' | 'varies';
-  /** Set if it can prevent trials, which then run again with its cause repaired. */
+  /** Set if the finding can prevent trials. Those trials then run again with the finding's cause repaired. */
   readonly blocksTrials?: true;
 }
 

@@ -1,4 +1,5 @@
-// The stacks of a folder: those that `swarmlab.yml` lists, or else those that its commands and files show.
+// Loads the stacks of a folder: the stacks that `swarmlab.yml` lists, or else the stacks that the folder's deploy
+// scripts and stack files suggest. A `Run` is the dry run of one such script (commands/read-commands.ts).
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
@@ -24,11 +25,11 @@ export interface FolderLoader extends FolderReader {
 export interface FolderStacks {
   readonly files: readonly StackFile[];
   readonly skipped: readonly SkippedStack[];
-  /** The file from which a command creates each config, below the folder. */
+  /** For each config that a script creates, the path of its file, relative to the folder. */
   readonly configs: ReadonlyMap<string, string>;
 }
 
-/** The commands still give each stack its variables. */
+/** Loads the stacks that `swarmlab.yml` lists. Their variables still come from the project's deploy scripts. */
 export function listedFolder(
   { stacks: listed, checkOrder }: ListedStacks,
   loader: FolderLoader,
@@ -53,7 +54,9 @@ export function listedFolder(
   return resultOf(stacks, [], runs);
 }
 
-/** Reports its choice, also if a file has a mistake, so that the user can leave that one out. */
+/**
+ * Finds the stacks of a folder. Reports the choice even if a file is invalid, so that the user can exclude the file.
+ */
 export function searchedFolder(loader: FolderLoader): FolderStacks {
   const files = findStackFiles(loader.folder);
   const paths = files.map(({ path }) => path);
@@ -109,7 +112,7 @@ function runsOf(
   return readCommands(loader.folder, paths, names, loader.variables);
 }
 
-/** What the commands deploy, and then the files that none of them mentions. */
+/** Returns the stacks that the scripts deploy, followed by the guessed stacks whose files no script mentions. */
 function candidatesOf(
   files: readonly FoundFile[],
   guessed: readonly FoundStack[],

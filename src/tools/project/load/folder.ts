@@ -1,4 +1,5 @@
-// The folder of a project, as the loader searches it on its own initiative: it reads nothing outside of it.
+// Lists and reads the files of a project's folder. The user has not named these files, so nothing outside the folder is
+// read, and their number and size are limited.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { compareNames } from '../../../lab/base/name-order.ts';
@@ -8,7 +9,7 @@ import { confined, type FileTree } from './file-tree.ts';
 
 const limits = { entries: 20_000, bytes: 1_000_000, allBytes: 50_000_000 };
 
-/** Its paths are below the folder, with `/`. Links to folders are not followed. */
+/** All paths are relative to the folder, with `/` as the separator. Links to folders are not followed. */
 export class ProjectFolder {
   readonly name: string;
   readonly paths: readonly string[];
@@ -30,7 +31,7 @@ export class ProjectFolder {
     return this.#entries > limits.entries || this.#bytes > limits.allBytes;
   }
 
-  /** Undefined for what is no readable file of an ordinary size. */
+  /** Returns undefined if the path is not a readable file, or if a size limit is exceeded. */
   text(path: string): string | undefined {
     if (!this.#texts.has(path)) this.#texts.set(path, this.#read(this.#tree.join(this.#root, path)));
     return this.#texts.get(path);
@@ -67,7 +68,10 @@ export function below(folder: string, name: string): string {
   return folder === '' ? name : `${folder}/${name}`;
 }
 
-/** The one of these paths that ends with the most steps of another, such as a path on the user's server. */
+/**
+ * Finds the candidate that shares the longest ending with `path`, such as `proxy/nginx.conf` for
+ * `/opt/infra/proxy/nginx.conf`. Returns undefined if none does, or if several do and none equals that ending.
+ */
 export function withSameEnd(path: string, candidates: readonly string[]): string | undefined {
   const steps = path.split('/').filter((step) => step !== '');
   for (const end of steps.map((_, i) => steps.slice(i).join('/'))) {

@@ -1,4 +1,5 @@
-// The files of a folder that are taken not to be deployed, and what the user may list in their place.
+// Builds the notes about the stack files of a folder that swarmlab assumes are not deployed. Each note also has the
+// entries that the user can add under `stacks:` in `swarmlab.yml` to include those files.
 
 import { listOf } from '../../../lab/base/wording.ts';
 import { list, msg } from '../catalogue/message.ts';
@@ -22,11 +23,11 @@ export function rivalNote({ name, paths, rivals }: FoundStack): readonly Skipped
 }
 
 /**
- * The stacks that are left out only for a word in their path, such as `local`. A copy of a stack that is taken needs
- * no mention.
+ * Builds the note about the stacks that are left out only because of a word in their path, such as `local`. It omits a
+ * file that is mostly a copy of a stack in `taken`.
  * @param taken all stacks that are considered for the swarm
- * @param runs also those for development
- * @returns no note if there is no such stack, and whether a command deploys one
+ * @param runs the dry runs of all scripts, including the scripts for development
+ * @returns at most one note, and whether a script deploys one of these stacks
  */
 export function setAsideNote(
   files: readonly FoundFile[],

@@ -1,4 +1,4 @@
-// Finds the place in the stack files that a path of keys leads to. It follows aliases and merge keys to their anchors.
+// Finds the file and line of a path of keys, such as `services.web.image`. Follows YAML aliases and merge keys.
 
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } from 'yaml';
 import type { Source } from './written.ts';
@@ -14,17 +14,17 @@ export interface Place {
 export type KeyPath = readonly (string | number)[];
 
 export interface Location {
-  /** The last key of the path that the file has. */
+  /** The place of the deepest key of the path that exists in the file. */
   readonly place: Place;
-  /** Whether that is the last key of all. */
+  /** Whether the file has all keys of the path. */
   readonly isExact: boolean;
-  /** Where its value is defined. Paths that lead into one anchor have the same `id`. */
+  /** Where the value of that key is defined. Paths that lead to the same YAML anchor have the same `id`. */
   readonly origin: { readonly id: string; readonly place: Place };
 }
 
 /**
- * @returns a function that finds the file with the most keys of a path. Of several files with all keys, the last
- *   overrides the others. Of several that lack one, the first is where it belongs.
+ * @returns a function that locates a path in the file that has the most of its keys. If several files have all keys, it
+ * picks the last file, which overrides the others. In any other tie, it picks the first file.
  */
 export function locator(sources: readonly Source[]): (path: KeyPath) => Location | undefined {
   const finders = sources.map(finderOf);
@@ -106,7 +106,7 @@ function childOf(document: Document, parent: unknown, key: string | number): Ent
   );
 }
 
-/** A mount with this target, or an item that starts with this name or constraint. */
+/** Finds a list item: the mount whose target is `key`, or else the item that is `key` or starts with `key=`. */
 function itemWith(document: Document, items: readonly unknown[], key: string): unknown {
   const textOf = (item: unknown): string => {
     const node = isAlias(item) ? item.resolve(document) : item;

@@ -1,4 +1,4 @@
-// Opens the stacks of a folder, each with the variables that the folder has for it.
+// Parses the stacks of a folder, each with its variables from env files, deploy scripts and the user.
 
 import type { FoundStack } from './choose-stacks.ts';
 import type { DeployCommand } from './commands/docker.ts';
@@ -14,26 +14,26 @@ import { type OpenStack, openStack, type StackFile } from './stack-file.ts';
 import type { Source } from './written.ts';
 
 export interface FolderReader {
-  /** It has nothing outside of the folder. */
+  /** Contains only the files inside the folder. */
   readonly tree: FileTree;
   readonly folder: ProjectFolder;
-  /** @param path below the folder */
+  /** @param path relative to the folder */
   readonly read: (path: string) => Required<Source>;
   /** Where a stack file is on the first manager. */
   readonly folderOnManager: (source: Required<Source>) => string;
   /** The user's variables, from the environment and from `--env-file`. */
   readonly variables: ReadonlyMap<string, string>;
-  /** Those from `--env-file`, which also override a script. */
+  /** The variables from `--env-file`. They also override the values that a deploy script sets. */
   readonly stated: ReadonlyMap<string, string>;
 }
 
 export interface Candidate extends FoundStack {
   readonly command?: DeployCommand;
   readonly run?: Run;
-  /** Only the files suggest that they belong together. */
+  /** Set if no deploy command mentions the stack, so that it is guessed from the files alone. */
   readonly isGuessed?: true;
   readonly doubt?: StackFile['doubt'];
-  /** The project's commands name other stacks, and these files have nothing for a swarm. */
+  /** Set if the project's scripts deploy other stacks, and this stack's files seem to be for Docker Compose. */
   readonly isOnlyForCompose?: boolean;
 }
 
@@ -72,7 +72,10 @@ function without(values: Values, names: readonly string[]): Values {
   return new Map([...values].filter(([name]) => !names.includes(name)));
 }
 
-/** Those that take effect. A script overrides the user's environment, which overrides files and examples. */
+/**
+ * The values from the project that the user's variables do not override. `--env-file` overrides a script, which
+ * overrides the user's environment, which overrides env files and examples.
+ */
 function valuesOf({ name: stack, paths, command, run }: Candidate, reader: FolderReader): Values {
   const values = new Map(valuesBeside(reader.folder, paths[0] ?? '', stack));
   const isExample = run?.kind === 'example';
@@ -87,7 +90,7 @@ function valuesOf({ name: stack, paths, command, run }: Candidate, reader: Folde
   );
 }
 
-/** A guess must not make docker reject the stack, so a value or an override is dropped if it does. */
+/** Opens a stack. If docker rejects it, retries without the guessed values or override files that may be to blame. */
 function openWith(
   candidate: Candidate,
   values: Values,

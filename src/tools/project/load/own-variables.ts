@@ -1,5 +1,6 @@
-// Finds the variables that need a stand-in for each stack. With one value, two sites, routers, folders or
-// networks would become one.
+// Finds the variables that need a different stand-in (an invented value) in each stack. For example, if two stacks
+// route `Host(${DOMAIN})` and `DOMAIN` is unset, one shared value would give both sites the same host name. The same
+// goes for the names of routers, host folders and networks.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
@@ -16,8 +17,8 @@ interface Claim {
 }
 
 /**
- * @param isExample whether a value is only an example, which the user replaces
- * @returns their names, by the name of the stack
+ * @param isExample whether a variable's value is only an example, which the user replaces
+ * @returns the names of the variables, by stack name
  */
 export function ownVariables(
   stacks: readonly OpenStack[],

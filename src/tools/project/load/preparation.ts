@@ -1,11 +1,11 @@
-// What the commands of a project do to its swarm besides deploying stacks: node labels, subnets and local images.
+// Collects what a project's scripts do besides deploying stacks: they label nodes, choose subnets, and build images.
 
 import { formatSubnet, parseSubnet, type Subnet } from '../../../simulation/model/networking/ip.ts';
 import { overlap } from '../../../simulation/model/networking/subnets.ts';
 import type { Run } from './commands/read-commands.ts';
 import { type NodeLabel, type StackFile, scriptHost } from './stack-file.ts';
 
-/** For each label and network, the first run that has it counts. */
+/** If several runs set the same label, or the subnet of the same network, the first run wins. */
 export function preparation(runs: readonly Run[]): Pick<StackFile, 'nodeLabels' | 'subnets' | 'localImages'> {
   const all = runs.map(labelsOf);
   const nodeLabels = all.flatMap((own) =>
@@ -23,10 +23,13 @@ export function preparation(runs: readonly Run[]): Pick<StackFile, 'nodeLabels' 
   };
 }
 
-/** Such as `NODE_ID` or `node-name` in a document. */
+/** Matches a placeholder for a node in a document, such as `NODE_ID` or `node-name`. */
 const placeholderNode = /^[^a-z\d]|^$|^node$|(?:name|\bid|_id)$/;
 
-/** A command for any node does not show how many have the label. One for each value of a label does. */
+/**
+ * The node labels that a run sets. A label on an unknown node is dropped, because it does not show how many nodes have
+ * the label. It is kept if a script also sets another value of that key, which suggests one node for each value.
+ */
 function labelsOf({ kind, labels }: Run): readonly NodeLabel[] {
   const keyOf = (label: string): string => label.replace(/=.*/, '');
   const hasOtherValue = (label: string): boolean =>
@@ -37,12 +40,13 @@ function labelsOf({ kind, labels }: Run): readonly NodeLabel[] {
     .map(([node, label]) => (node === scriptHost ? [node, label] : [node, label, 'example']));
 }
 
-/** That of a new swarm. */
+/** The subnet of the ingress network in a new swarm. */
 const defaultIngress = '10.0.0.0/24';
 
 /**
- * A subnet matters only for its size, so none may keep a network from being created. Old engines accepted host bits,
- * and the user's swarm may have another address pool.
+ * Normalizes the subnets, and drops those that are invalid, overlap another, or have an extreme size. Only their size
+ * matters here, so they must not keep a network from being created. They may still work on the user's swarm: old
+ * engines accepted host bits, and its address pool may differ.
  */
 function usableSubnets(wanted: ReadonlyMap<string, string>): NonNullable<StackFile['subnets']> {
   const taken = new Map<string, Subnet>();

@@ -15,7 +15,7 @@ import { type LoadOptions, loadProject } from './load-project.ts';
 
 export type ReadOptions = Omit<LoadOptions, 'cluster' | 'onChoice'>;
 
-/** `loadProject` for the disk. From now on, the process prints and writes none of the project's hidden values. */
+/** Calls `loadProject` on the disk. From then on, the process masks the project's secret values in all its output. */
 export function readProject(paths: readonly string[], given: StackOptions, how: ReadOptions = {}): Project {
   const { swarm, engine } = given;
   const saved = swarm === undefined ? undefined : readSavedSwarm(swarm, engine);
@@ -30,7 +30,9 @@ export function readProject(paths: readonly string[], given: StackOptions, how: 
   return saved?.proxyFiles?.length ? { ...project, proxyFiles: saved.proxyFiles } : project;
 }
 
-/** Reads the file of `--swarm`. Its configs may hold passwords, so only their routes are returned. */
+/**
+ * Reads the file of `--swarm`. The swarm's configs may hold passwords, so only the proxy routes in them are returned.
+ */
 export function readSavedSwarm(
   path: string,
   engine: StackOptions['engine'],
@@ -40,7 +42,7 @@ export function readSavedSwarm(
   return { cluster: withEngine(cluster, engine), proxyFiles: inspected && savedProxyFiles(inspected) };
 }
 
-/** A project on which the user's own commands go on. */
+/** Reads the project that is deployed before the user's script, scenario or shell starts. */
 export function readStart(
   path: string,
   options: StackOptions,

@@ -1,5 +1,5 @@
-// Finds the line that makes docker reject a stack. Docker's messages have no common form, so the search does not
-// read them: it leaves out one key after another, and sees which one takes the error with it.
+// Finds the line that makes docker reject a stack. Docker's messages have no common form, so the search does not parse
+// them. It removes one key after another, and checks whether the error disappears or changes.
 
 import { LineCounter, parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
@@ -17,7 +17,7 @@ export class StackRejection extends ScenarioFailure {
   readonly reason: string;
   /** The reason without advice. */
   readonly error: string;
-  /** The variables whose stand-ins may have caused it. */
+  /** The unset variables that got invented values (stand-ins), which may have caused the error. */
   readonly unset: readonly string[];
 
   constructor(place: Place, error: string, unset: readonly UnsetVariable[] = []) {
@@ -45,7 +45,9 @@ export function invisibleMistake(sources: readonly Source[], error: string): Sta
   return undefined;
 }
 
-/** The place of an error in the YAML itself. Go names the line before a construct, or none, so it is asked second. */
+/**
+ * Locates a YAML syntax error. Prefers the `yaml` package's line, as Docker's parser names an earlier line, or none.
+ */
 export function syntaxErrorPlace({ path, text }: Source, error: string): Place {
   const lineCounter = new LineCounter();
   const [own] = parseDocument(text, { lineCounter }).errors;
@@ -61,7 +63,7 @@ function lineOfAlias(text: string, error: string): number {
   return anchor === undefined ? 1 : text.slice(0, text.indexOf(`*${anchor}`)).split('\n').length;
 }
 
-/** It yields changed files, and gets docker's error for them, or undefined if docker accepts them. */
+/** A search yields edited files, and receives docker's error for them, or undefined if docker accepts them. */
 export type Search<Result> = Generator<readonly Mapping[], Result, string | undefined>;
 
 /** How well the removal of a key explains the error. Lower is better. */
@@ -75,14 +77,14 @@ interface Suspect {
   readonly rank: number;
 }
 
-/** @param contents those of the sources */
+/** @param contents the parsed `sources` */
 export function* searchCause(
   sources: readonly Source[],
   contents: readonly Mapping[],
   error: string,
 ): Search<Place> {
   const suspects: Suspect[] = [];
-  // The removal of an item changes the indexes of the later ones.
+  // Compare errors without their list indexes, because removing an item changes the indexes of later items.
   const withoutIndexes = (text: string): string => text.replace(/(?<=[.[])\d+\b/g, '');
   function* examine(source: number, children: Children, path: KeyPath, inherited: number): Search<void> {
     for (const group of groupsOf(children)) {
@@ -107,7 +109,7 @@ export function* searchCause(
   }
   for (const [source, content] of [...contents.entries()].reverse())
     yield* examine(source, childrenOf(content), [], ranks.causedByRemoval);
-  // A definition is at fault before the service that uses it, and that before the version that lacks its key.
+  // Among equal ranks, blame a top-level definition first, then a service, and last the `version` key.
   const order = ({ path }: Suspect): number => ['services', 'version'].indexOf(String(path[0]));
   const [{ source = 0, path = [] } = {}] = suspects.sort((a, b) => a.rank - b.rank || order(a) - order(b));
   return locator(sources.slice(source, source + 1))(path)?.place ?? {};

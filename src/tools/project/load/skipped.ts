@@ -1,4 +1,5 @@
-// The stacks of a folder that are not checked, and why. A problem costs only its stack and those that need it.
+// Records which stacks of a folder are not checked, and why. A rejected stack excludes only itself and the stacks that
+// depend on it.
 
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
@@ -15,18 +16,18 @@ import { namesIn } from './written.ts';
 export interface SkippedStack {
   readonly stack: string;
   /**
-   * Docker rejects an `invalid` one. An `untested` one is part of the swarm, and an `unused` one is taken not
-   * to be.
+   * `invalid`: Docker rejects the stack. `untested`: it belongs to the swarm, but could not be deployed. `unused`: it
+   * is assumed not to belong to the swarm.
    */
   readonly kind: 'invalid' | 'untested' | 'unused';
   readonly place: Place;
-  /** Docker's error for an invalid one. */
+  /** Why the stack is skipped. For an `invalid` stack, this is Docker's error. */
   readonly reason: Text;
-  /** The variables for which it needs values. */
+  /** The unset variables for which the stack needs values. */
   readonly unset?: readonly string[];
-  /** For one of several alternatives: all stacks that were taken, in their order. */
+  /** Set if the choice of stacks is in doubt: all stacks that were chosen, in deployment order. */
   readonly chosen?: readonly (readonly [stack: string, paths: readonly string[]])[];
-  /** For an `unused` one: what the user may list under `stacks:`, each in the place of a stack if that is there. */
+  /** For an `unused` stack: entries that the user may list under `stacks:`, each instead of the stack `replaces`. */
   readonly alternatives?: readonly {
     readonly name: string;
     readonly paths: readonly string[];
@@ -36,7 +37,7 @@ export interface SkippedStack {
 
 export type WrittenStack = Omit<StackFile, 'env'>;
 
-/** A rejection is the user's mistake only if no guess can have caused it. */
+/** Classifies a stack that docker has rejected. It is `invalid` only if none of swarmlab's guesses can be to blame. */
 export function rejectedStack(file: WrittenStack, rejection: StackRejection): SkippedStack {
   const { stack, doubt } = file;
   const { place } = rejection;
@@ -44,7 +45,7 @@ export function rejectedStack(file: WrittenStack, rejection: StackRejection): Sk
   const quote = [placeText(place), error].join(': ');
   const unset = variablesAt(file, place).filter((name) => rejection.unset.includes(name));
   const skipped = (kind: SkippedStack['kind'], reason: Message) => ({ stack, kind, place, reason });
-  // Docker replaces no variable in a key, so another program must.
+  // Docker expands no variables in keys, so such a file must be a template for another program.
   const isTemplate = /^\s*[\w.-]*\$\S*:(?:\s|$)|\{\{ \w|\{%/.test(lineAt(file, place));
   if (doubt === 'undeployed' || doubt === 'compose')
     return skipped('unused', msg('rejectedAndUnused', quote));
@@ -72,8 +73,8 @@ function lineAt(file: WrittenStack, { file: path, line = 0 }: Place): string {
 }
 
 /**
- * The stacks that need one that is not deployed, directly or through others. If that would leave none, they are
- * checked without it.
+ * Returns the stacks that depend on a missing stack, directly or through others. Returns none if all stacks do, so that
+ * they are checked without the missing stack.
  */
 export function dependents(
   missing: readonly WrittenStack[],
@@ -92,7 +93,10 @@ export function dependents(
   return skipped.length < stacks.length ? skipped : [];
 }
 
-/** The file may be invalid, so only its names count: those of its services, and of the objects that it creates. */
+/**
+ * Returns a test for whether a stack depends on `file`. The file may be invalid, so the test uses only the names of its
+ * services, networks, secrets and configs.
+ */
 function needsOf(file: WrittenStack): (user: OpenStack) => boolean {
   const contents = sourcesOf(file).flatMap(({ text }) => attempt(Error, () => readYaml(text)) ?? []);
   const keys = namesIn(contents, 'services');

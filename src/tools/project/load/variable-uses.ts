@@ -1,4 +1,5 @@
-// Where a stack file refers to its variables, and who reads each value there.
+// Finds the references to variables in a stack file, and classifies them: whether Docker or only a container reads the
+// value, whether it may be a secret, and whether it affects the result of a test.
 
 import {
   isMapping,
@@ -51,10 +52,10 @@ export function usesIn(contents: readonly Mapping[]): {
   return { uses, text: texts.join(' ') };
 }
 
-/** These describe the user's computer, and would misdirect the simulated shell and its docker client. */
+/** These variables describe the user's computer, and would misdirect the simulated shell and its docker client. */
 const clientVariable = /^(?:PATH$|DOCKER_)/;
 
-/** Docker takes the entries of `environment` that have no value from its own environment. */
+/** The names of the `environment` entries without a value. Docker takes their values from its own environment. */
 function inheritedNames(environment: Value): readonly string[] {
   let entries: readonly Value[] = [];
   if (isSequence(environment)) entries = environment;
@@ -85,13 +86,13 @@ export function isContainerOnly(use: Use): boolean {
   );
 }
 
-/** Whether a value may be a credential there. Elsewhere it describes the swarm, as a name, a port or a path does. */
+/** Whether the value may be a credential at this use. Other uses describe the swarm, such as a name, port or path. */
 export function isPrivateUse(use: Use): boolean {
   const isDriverOption = /\.(?:driver_opts\.(?!(?:type|device)$)|credential_spec\.)/.test(use.path.join('.'));
   return isDriverOption || isContainerOnly(use);
 }
 
-/** Whether a value there decides an address, or how a service fares in a failure. An image's tag does not. */
+/** Whether the value at this use affects an address, or how a service survives a failure. An image's tag does not. */
 export function decidesResult(use: Use): boolean {
   if (use.path[0] === 'volumes') return /^(?:name|driver|type)$/.test(use.path.at(-1) ?? '');
   if (use.path[0] !== 'services' || isContainerOnly(use)) return false;

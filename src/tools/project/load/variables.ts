@@ -1,5 +1,5 @@
-// Chooses the values of a stack file's variables. An unset variable gets a stand-in that is valid where it is
-// used, and that differs from all others where docker needs unique values.
+// Chooses the values of a stack file's variables. An unset variable gets a stand-in: an invented value that is valid
+// where it is used, and that differs from all others where docker needs unique values.
 
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
@@ -10,7 +10,9 @@ export interface UnsetVariable {
   readonly name: string;
   /** Absent if only containers read the variable: then its value does not matter to docker. */
   readonly standIn?: string;
-  /** Whether a volume can be mounted depends on it. */
+  /**
+   * Set if the variable is in the mount options (`o`) of a volume, and so decides whether the volume can be mounted.
+   */
   readonly isMountOption?: true;
 }
 
@@ -23,7 +25,7 @@ interface StackPlace {
 /**
  * @param contents the files before interpolation
  * @param predefined variables that the simulated shell sets, unless `env` does
- * @param place that of the stack in its project. Each gets other ports
+ * @param place the stack's name and position in its project. Each position gets its own range of ports
  */
 export function resolveVariables(
   contents: readonly Mapping[],
@@ -85,7 +87,7 @@ const typedFields: readonly (readonly [RegExp, string])[] = [
   [/^version$/, '3.9'],
 ];
 
-/** For a variable in the name of a network, secret, config or volume: the value that names one of the files. */
+/** For a variable in a reference to a network, secret, config or volume: a value that makes the reference valid. */
 function definedName(
   uses: readonly Use[],
   contents: readonly Mapping[],
@@ -110,7 +112,7 @@ export function wordOf(name: string, { stack, ownVariables = [] }: StackPlace = 
   return text.toLowerCase().replace(/_+/g, '-').replace(/^-|-$/g, '') || 'unset';
 }
 
-/** For the options of a volume, which can be mounted only if they fit its type. */
+/** A stand-in for a variable in a volume's `driver_opts`. It must fit the volume's type, or the mount would fail. */
 function mountOption(word: string, uses: readonly Use[], contents: readonly Mapping[]): string | undefined {
   const use = uses.find(({ path }) => path[0] === 'volumes' && path[2] === 'driver_opts');
   if (use === undefined) return undefined;

@@ -8,14 +8,14 @@ import { buildsBeside } from '../load/read-stack.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 
 export interface CopiedFile {
-  /** Of a file or a folder in the tree. */
+  /** The path of the source file or folder in the tree. */
   readonly path: string;
   readonly target: string;
-  /** A command of the Dockerfile may change it. */
+  /** Whether a command of the Dockerfile, such as `sed`, may change the file. */
   readonly isEdited: boolean;
 }
 
-/** Empty if its build is not in the project. */
+/** Returns no files if the project does not build this image. */
 export function copiedFiles(tree: FileTree, stack: OpenStack, image: string): readonly CopiedFile[] {
   if (stack.path === undefined || !new Map(stack.builds).has(image)) return [];
   const folder = tree.parent(stack.path);
@@ -41,10 +41,10 @@ export function copiedFiles(tree: FileTree, stack: OpenStack, image: string): re
 }
 
 const editsSettings = /\b(?:sed|envsubst)\s.*(?:conf|nginx|caddy|traefik)/i;
-/** With a final slash, or a folder that the images of proxies have. */
+/** Matches a `COPY` target that is a folder: it ends with a slash, or is a usual folder of proxy images. */
 const intoFolder = /(?:^|\/)(?:\.?|conf\.d|nginx|caddy)$/;
 
-/** @param name empty for the last one */
+/** Returns the instructions of the build stage `name`, or of the last stage if `name` is empty. */
 function stageOf(instructions: readonly Instruction[], name: string): readonly Instruction[] {
   const start = instructions.findLastIndex(
     ({ keyword, argument }) => keyword === 'FROM' && (name === '' || argument.endsWith(` ${name}`)),

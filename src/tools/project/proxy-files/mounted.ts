@@ -1,33 +1,35 @@
-// Finds what a proxy mounts among the files of its project.
+// Finds the project files that a proxy mounts, such as its `nginx.conf`, so that its routes can be read from them.
 
 import { isIn } from '../../../simulation/model/images/known-images.ts';
 import { confined, type FileTree } from '../load/file-tree.ts';
 import { folderOf, type ProjectFolder, withSameEnd } from '../load/folder.ts';
 import { folder as managerFolder } from '../load/stack-file.ts';
 
-/** A project that is a whole folder. */
-interface Whole {
+/** A project that is a whole folder, as opposed to one stack file. */
+interface FolderProject {
   readonly root: string;
   readonly folder: ProjectFolder;
-  /** The file from which a command creates each config. */
+  /** For each config that a deploy script creates, the path of its file. */
   readonly configs: ReadonlyMap<string, string>;
 }
 
 export interface MountedFile {
-  /** In `tree`. */
+  /** The file's path in `MountedFiles.tree`. */
   readonly path: string;
-  /** Its path in the project, if only its name suggests that the machine has a copy of it. */
+  /**
+   * The path in the project. Set if the mount is only assumed to be a copy of this file, because their paths end alike.
+   */
   readonly original?: string;
 }
 
 export class MountedFiles {
-  /** It has nothing outside of the project. */
+  /** Contains only the files inside the project. */
   readonly tree: FileTree;
   readonly #root: string;
-  readonly #whole: Whole | undefined;
+  readonly #whole: FolderProject | undefined;
 
   /** @param root the real folder that stands for the project's folder on the first manager */
-  constructor(tree: FileTree, root: string, whole?: Whole) {
+  constructor(tree: FileTree, root: string, whole?: FolderProject) {
     this.tree = confined(tree, root);
     this.#root = root;
     this.#whole = whole;
@@ -39,7 +41,7 @@ export class MountedFiles {
     if (isIn(source, managerFolder) && this.tree.stat(path) !== undefined) return { path };
     if (this.#whole === undefined || !source.startsWith('/')) return undefined;
     const { root, folder } = this.#whole;
-    // A folder such as `config` or `data` may be that of any service.
+    // Match only folders that are named after a proxy, because `config` or `data` may belong to any service.
     const folders = [...new Set(folder.paths.map(folderOf))].filter((each) =>
       /nginx|conf\.d|traefik|caddy|dynamic/i.test(each),
     );

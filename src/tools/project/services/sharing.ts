@@ -1,11 +1,11 @@
-// Which services use the same files.
+// Finds the services that share a local volume or host directory, and so must run on the same machine.
 
 import type { Storage } from '../../../lab/observe/data/storage.ts';
 import { needsExclusiveAccess, type StackService } from './services.ts';
 
 /**
- * The other services with which a service means to share a local volume or directory: at least one of the two
- * writes to it. Databases that only use the same name do not, and neither do per-machine agents.
+ * Returns the other services that share this local volume or directory on purpose: both mount it, and at least one
+ * writes to it. Excludes global services, and databases whose volumes merely have the same name.
  */
 export function volumeSharers(
   service: StackService,
@@ -14,7 +14,7 @@ export function volumeSharers(
 ): readonly StackService[] {
   const { scope, source } = volume;
   if (scope !== 'local' || source.includes('{{') || !isReplicated(service)) return [];
-  // Host directories with settings are rarely marked read-only.
+  // A bind mount counts as written only if it holds data, because users rarely mark settings as read-only.
   const isWritten = ({ type, readOnly, holdsData }: Storage): boolean =>
     type === 'bind' ? holdsData : !readOnly;
   return all.filter(
@@ -39,10 +39,10 @@ function areSeparateInstances(one: StackService, other: StackService): boolean {
   return program(one) === program(other) && hasOwnPin(one, other) && hasOwnPin(other, one);
 }
 
-/** Whether both run the same program, which needs its files to itself. */
+/** Whether both services run the same program, and that program needs exclusive access to its files. */
 export function areRivals(one: StackService, other: StackService): boolean {
   const { kind, embeddedDatabase } = one.profile;
-  // Applications share media and downloads, and their workers share the database.
+  // An application with an embedded database shares its files on purpose: its media, or its database with its workers.
   if (embeddedDatabase !== undefined) return false;
   return kind !== undefined && kind === other.profile.kind && [one, other].every(needsExclusiveAccess);
 }

@@ -1,6 +1,7 @@
-// The cases in which a task on a follower changes just after the leader is lost. The follower then sends its report
-// to the dead leader, and can stay silent for minutes (R-R243). If the workload changes tasks, the loss of the
-// leader is the only fault (level 5). Otherwise a container must be killed too, which is a second fault (level 3).
+// Plans the runs in which a task on a follower changes just after the leader is lost. The follower then sends its
+// status report to the dead leader, and can stay silent for minutes (rule R-R243). If the user's script changes tasks,
+// the loss of the leader is the only fault. Otherwise a container must be killed too, as a second fault. These runs
+// belong to levels 5 and 3 of the fault search (../plan.ts).
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { scheduleText } from '../../../lab/session/faults/schedule.ts';
@@ -27,7 +28,7 @@ const silentKinds: readonly FaultKind[] = ['crash', 'cut', 'pause'];
 /** Whether a silent manager stalls an update depends on where later tasks land, so one run is not enough. */
 const maxMoments = 12;
 
-/** Less than a report needs to reach the leader, in microseconds. */
+/** Fault times are rounded up to this many microseconds, which is less than a report needs to reach the leader. */
 const precision = 100;
 
 function silentKindOf({ options }: Arrangement): FaultKind | undefined {
@@ -49,7 +50,10 @@ export function recordFollowerReports({ swarm, faults }: Session): readonly Foll
   return reports;
 }
 
-/** Loses the leader while a report is on its way to it. The versions take turns, each with its earliest reports. */
+/**
+ * Returns fault schedules that each lose the leader while a status report is on its way to it. They take the first
+ * report of each service version, then the second of each, and so on, up to `maxMoments`.
+ */
 export function lossesDuringReports(
   reports: readonly FollowerReport[],
   arrangement: Arrangement,
@@ -69,8 +73,8 @@ export function lossesDuringReports(
 }
 
 /**
- * For each needed service that runs on a manager, the steps that lose another manager as the leader, and kill that
- * container. Only if the options let both machines fail together.
+ * For each service that a property needs and that runs on a manager, returns the steps that make another manager the
+ * leader, lose that leader, and kill the service's container. The options must let both machines fail together.
  */
 export function killsAfterLoss(arrangement: Arrangement): readonly (readonly string[])[] {
   const { layout, options, leaders, needs } = arrangement;

@@ -1,4 +1,5 @@
-// Turns a replay into the plan that the playground opens.
+// Builds the plan (a list of timed commands) with which the playground replays one simulated failure of `swarmlab
+// check`. It adds the properties that show the problem (staging.ts), and sample data if data is lost.
 
 import { propertyLine } from '../../../lab/properties/lines.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
@@ -7,7 +8,7 @@ import { planToVerdict } from '../../run/plan.ts';
 import { withLinesAt, withSampleData } from '../sample-data.ts';
 import type { Replay, Watched } from './replay.ts';
 
-/** The plan goes on until a property is violated, if one is. */
+/** If a property is violated, the returned plan lasts until that violation. */
 export async function stagedPlan(
   replay: Replay,
 ): Promise<{ readonly plan: Plan; readonly watched: Watched }> {
@@ -22,7 +23,7 @@ export async function stagedPlan(
     from,
     properties.map((text) => propertyLine(text)),
   );
-  // A final repair would bring back what the trial has lost.
+  // Do not repair the faults at the end, because that would bring the lost machines back and hide the problem.
   const { plan } = await planToVerdict(stated, { skipsRepair: true });
   return { plan, watched: { service, route, about, sources: sample?.sources } };
 }

@@ -1,5 +1,6 @@
-// Chooses the properties with which a finding or a cell of the grid is replayed, because trials measure without stating
-// any. The replay of a finding violates a property by that finding's failure. Services are named as STACK_SERVICE.
+// Chooses the properties for replaying a result of `swarmlab check`. The check runs trials (one simulated failure or
+// operation each), which measure the services without stating properties. To show a finding, its replay states a
+// property that the problem violates, such as `shop_db keeps its data`. Services are named as STACK_SERVICE.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { serviceOf } from '../../../lab/properties/conditions/condition.ts';
@@ -46,7 +47,7 @@ export function findingStaging(
   };
 }
 
-/** For a cell without a finding. Its replay violates a property only if the cell shows lasting harm. */
+/** Stages a cell (one service under one kind of failure) without a finding. Only lasting harm violates a property. */
 export function cellStaging({ harm, data }: Cell, service: StackService, trial: Trial): Staging {
   return {
     ...noStaging,
@@ -77,8 +78,9 @@ export function aboutOf({ steps }: Trial): Staging['about'] {
 }
 
 /**
- * A trial updates all services at once, and counts only the requests that each one loses by itself. A property would
- * also count the requests that fail while a database or the client is updated.
+ * Returns the commands that update other services, which the replay omits. A trial updates all services at once, but
+ * counts only the requests that each service loses by itself. A property would also count the requests that fail while
+ * a database or the client is updated.
  */
 export function otherUpdates({ steps }: Trial, service: string): readonly string[] {
   return steps
@@ -86,7 +88,7 @@ export function otherUpdates({ steps }: Trial, service: string): readonly string
     .flatMap((each) => ('type' in each && (each.updates ?? service) !== service ? each.type : []));
 }
 
-/** A drained machine is made active again, which would end a lasting outage before the limit of a property. */
+/** The commands that reactivate a drained machine. The replay omits them, as they would end the outage too early. */
 function reactivation({ group, steps }: Trial): readonly string[] {
   const last = group === 'machine drained' ? (steps.at(-1) ?? []) : [];
   return last.flatMap((each) => ('type' in each ? each.type : []));

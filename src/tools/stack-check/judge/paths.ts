@@ -1,4 +1,5 @@
-// Violations that a bind mount causes: swarm neither creates nor copies its source.
+// The rules of `swarmlab check` for bind mounts. Swarm neither creates nor copies the source of a bind mount, so the
+// mount can tie a service to the machines that have the path.
 
 import { isSettingsFile, type Storage } from '../../../lab/observe/data/storage.ts';
 import { isPinned } from '../../project/services/services.ts';
@@ -8,7 +9,7 @@ import type { ServiceTrial, Violation } from './violation.ts';
 
 export const pathJudges = [pathOnSeveralMachines, missingPath];
 
-/** Whether a machine has the source of a mount outside the simulation too. */
+/** Whether a machine is assumed to have a mount's source in reality. False if only ../host-paths.ts has created it. */
 export function hasMountSource(
   { swarm }: Pick<ServiceTrial, 'swarm'>,
   { type, scope, source }: Storage,
@@ -39,7 +40,7 @@ function pathOnSeveralMachines(subject: ServiceTrial): Violation | undefined {
   const { service, trial } = subject;
   const { name, spec, storage, hosts } = service;
   const machines = new Set(hosts).size;
-  // An operator who chooses the machines has also prepared them, as for the own files of an agent or a member.
+  // Skip a pinned service: an operator who chooses its machines has also prepared their files.
   if (trial.group !== 'deploy' || machines < 2 || isPinned(service)) return undefined;
   const isFromOneMachine = ({ name: path, holdsData }: Storage): boolean =>
     /^(?:\.|\$\{?PWD\b)/.test(path) ||
@@ -52,12 +53,12 @@ function pathOnSeveralMachines(subject: ServiceTrial): Violation | undefined {
   return tiedBy(subject, mount, why, msg('onlyWhereCreated', mount.name));
 }
 
-/** A service has one finding for all of its bind mounts, and that should be about its data. */
+/** Picks the mount to report, preferably one with data, because a service gets one finding for all its bind mounts. */
 function worstOf(mounts: readonly Storage[]): Storage | undefined {
   return mounts.find(({ holdsData }) => holdsData) ?? mounts[0];
 }
 
-/** @param holders says which machines have the path */
+/** @param holders the text of the guess about which machines have the path */
 function tiedBy(subject: ServiceTrial, mount: Storage, why: Message, holders: Message): Violation {
   const { name, hosts, profile } = subject.service;
   const isSplit = mount.holdsData && profile.writer !== 'own' && new Set(hosts).size > 1;

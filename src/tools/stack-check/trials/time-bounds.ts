@@ -1,5 +1,6 @@
-// A trial is one sample: a timer may have fired early in it, or a proxy may have polled at a lucky moment. These
-// observers measure by how much, so that the table of addresses can give the time with the slowest timers.
+// Corrects measured outages for lucky timing. A trial (one simulated failure) is a single sample: the managers may have
+// noticed a lost machine early, or a proxy may have polled just after a change. These observers measure how much time
+// that saved, so that the report can give the outage with the slowest timers.
 
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import { detectionLimit, leaderDetectionLimit } from '../../../lab/properties/default-limits.ts';
@@ -20,7 +21,7 @@ export interface Detection {
   readonly limit: number;
 }
 
-/** Is created just before the machine is lost. */
+/** Measures when the managers mark a lost machine down. Must be created just before the machine is lost. */
 export class DetectionObserver {
   readonly #swarm: Swarm;
   readonly #machine: string;
@@ -48,13 +49,13 @@ export class DetectionObserver {
   }
 }
 
-/** An outage that lasted until the machine was marked down would have been longer with a later detection. */
+/** If an outage lasted until the machine was marked down, extends it to the latest possible detection. */
 export function withSlowestDetection(seconds: number, detection: Detection | undefined): number {
   if (detection === undefined || seconds < detection.after - 1) return seconds;
   return seconds + Math.max(0, detection.limit - detection.after);
 }
 
-/** Follows the changes on a route that its proxy learns of by polling, or by a health check of its own. */
+/** Records when the tasks behind a proxy change, which the proxy notices only at its next poll or health check. */
 export class PollObserver {
   /** The proxy's health check of the service at the address. */
   readonly check: BackendCheck | undefined;
@@ -86,8 +87,9 @@ export class PollObserver {
   }
 
   /**
-   * When the last of some failures would have been if the proxy had looked just before the last change.
-   * @param problem that of the last failure
+   * Returns when requests would have stopped failing if the proxy had polled just before the last change. `first` and
+   * `last` are the times of the first and the last failed request.
+   * @param problem why the last request failed
    */
   latestEnd(first: number, last: number, problem: Hop['problem'] | undefined): number {
     const labels = this.#backend?.routing?.link?.labels;
@@ -103,7 +105,7 @@ export class PollObserver {
     );
   }
 
-  /** As the managers record them. */
+  /** The IDs of the tasks that the managers record as running, joined so that they can be compared. */
   #runningTasks(): string {
     return this.#labelled
       .flatMap(({ id }) => this.#swarm.state()?.tasksOfService(id) ?? [])

@@ -1,5 +1,5 @@
-// Runs a script of a project in the simulated shell, without a swarm, to learn what it deploys.
-// The script expects the user's server, so it is indulged: its checks cannot stop it, and unknown programs succeed.
+// Runs a script of a project in the simulated shell, without a swarm, to learn what it deploys. The script expects the
+// user's server, so the shell is lenient: failed checks do not stop the script, and unknown programs succeed.
 
 import { LimitExceeded, LoopControl } from '../../../../lab/bash/errors.ts';
 import { FileSystemError, type FileTree } from '../../../../lab/bash/files.ts';
@@ -18,11 +18,11 @@ import { counter, type FolderCopy, withoutRequirements } from './copy.ts';
 import { DockerRecorder, type Recording } from './docker.ts';
 import { make } from './make.ts';
 
-export interface DrySetting {
+export interface DryRunContext {
   readonly copy: FolderCopy;
-  /** The text of each, by its path. */
+  /** The text of each stack file, by its path. */
   readonly stackFiles: ReadonlyMap<string, string>;
-  /** Those that the user has given. */
+  /** The environment variables that the user has given. */
   readonly variables: ReadonlyMap<string, string>;
   /** How many more steps all runs together may take. */
   steps: number;
@@ -34,8 +34,8 @@ const maxSteps = 40_000;
 /** Parsing a script takes time too. */
 const charactersPerStep = 20;
 
-/** @param cwd below the project's folder */
-export function dryRun(script: string, cwd: string, setting: DrySetting): Recording {
+/** @param cwd relative to the project's folder */
+export function dryRun(script: string, cwd: string, setting: DryRunContext): Recording {
   const { copy, stackFiles, variables } = setting;
   const unread = copy.charactersRead;
   const docker = new DockerRecorder(copy, stackFiles);
@@ -89,7 +89,7 @@ function systemOf(copy: FolderCopy, docker: DockerRecorder, tools: Tools): Syste
     dateOn: () => 0,
     draw: counter(),
     program: (name) => programs.get(name),
-    interceptor: new Indulgence(copy, files, docker),
+    interceptor: new LenientInterceptor(copy, files, docker),
     takeInterrupt: () => false,
     history: () => [],
     evaluate,
@@ -103,7 +103,7 @@ function printing(line: string): ShellProgram {
   };
 }
 
-/** The server has the same files. */
+/** Runs the remote command locally, because the server is assumed to have the project's files too. */
 function* ssh({ args, input, shell }: Call): Fiber<number> {
   const host = args.findIndex(
     (word, i) => !word.startsWith('-') && !/^-\w*[ipolFJL]$/.test(args[i - 1] ?? ''),
@@ -112,10 +112,10 @@ function* ssh({ args, input, shell }: Call): Fiber<number> {
   return yield* runScript(shell, command || (yield* input.all()), { name: 'bash' });
 }
 
-/** A loop that has come to one `sleep` or `exit` this often without deploying anything would never end. */
+/** A loop counts as endless once it has reached the same `sleep` or `exit` this often without deploying anything. */
 const maxVisits = 20;
 
-class Indulgence implements Interceptor {
+class LenientInterceptor implements Interceptor {
   readonly #copy: FolderCopy;
   readonly #files: FileTree;
   readonly #docker: DockerRecorder;

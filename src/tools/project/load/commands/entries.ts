@@ -1,5 +1,5 @@
-// Finds the ways in which a project is deployed: scripts, targets of Makefiles, tasks and jobs in YAML, and the
-// commands of its documentation. Each becomes a text for the shell.
+// Finds the entry points that may deploy a project: scripts, Makefile targets, tasks and jobs in YAML, and commands in
+// its documentation. Each entry is converted to a shell script, which dry-run.ts then runs.
 
 import { quoted } from '../../../../lab/base/shell-words.ts';
 import { baseName } from '../../../../simulation/text/path.ts';
@@ -10,9 +10,9 @@ import { scriptOfDocument } from './document-commands.ts';
 import { tasksOf } from './yaml-tasks.ts';
 
 export interface Entry {
-  /** The file that has it. */
+  /** The file that defines the entry. */
   readonly path: string;
-  /** Arguments may follow the text of a `script`. An `example` is from the documentation. */
+  /** Only the `text` of a `script` accepts appended arguments. An `example` comes from the documentation. */
   readonly kind: 'script' | 'task' | 'example';
   /** The name of the target, the task or the job. */
   readonly title?: string;
@@ -48,7 +48,7 @@ function entriesOfProgram(path: string, text: string, root: string): readonly En
   return [{ path, kind: 'script', text: `bash ${quoted(`${root}/${path}`)}` }];
 }
 
-/** The header of a stack file often says how to deploy it. */
+/** Returns the unindented comments of a stack file, because its header often says how to deploy it. */
 function commentsOf(yaml: string): string {
   return yaml.match(/(?<=^#).*/gm)?.join('\n') ?? '';
 }
@@ -61,13 +61,13 @@ function isProgram(path: string, textOf: (path: string) => string): boolean {
   return hasExtension || /^#!.*sh\b/.test(textOf(path));
 }
 
-/** The programs that have a command for the swarm, and those that call one of them. */
+/** Keeps the programs that contain a `swarmCommand`, and the programs that call one of those. */
 function withCallers(programs: readonly string[], textOf: (path: string) => string): readonly string[] {
   const direct = programs.filter((path) => mayHaveSwarmCommand(path, textOf(path)));
   return programs.filter((path) => direct.includes(path) || calls(textOf(path), direct));
 }
 
-/** The command may be in an included file, which is read only when make runs. */
+/** Also true for a Makefile that includes a `.mk` file, because that file is read only when make runs. */
 function mayHaveSwarmCommand(path: string, text: string): boolean {
   return swarmCommand.test(text) || (makefilePath.test(path) && /^-?include .*\.mk/m.test(text));
 }

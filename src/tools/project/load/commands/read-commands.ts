@@ -1,4 +1,5 @@
-// Learns from the commands of a project what they deploy. Nothing runs on the real computer.
+// Learns what a project deploys, by running its scripts, tasks and documented commands (entries.ts) in the simulated
+// shell (dry-run.ts). Nothing runs on the real computer.
 
 import { quoted } from '../../../../lab/base/shell-words.ts';
 import { isFilledIn } from '../env-beside.ts';
@@ -7,24 +8,24 @@ import { folderOf, type ProjectFolder } from '../folder.ts';
 import { folder as managerFolder } from '../stack-file.ts';
 import { FolderCopy } from './copy.ts';
 import type { DeployCommand, Recording } from './docker.ts';
-import { type DrySetting, dryRun } from './dry-run.ts';
+import { type DryRunContext, dryRun } from './dry-run.ts';
 import { type Entry, entriesIn } from './entries.ts';
 
-/** What one entry does. */
+/** An entry, with the docker commands that its dry run has recorded. */
 export interface Run extends Recording, Entry {
-  /** It deploys whichever stack it is given, so it does not show which ones the swarm has. */
+  /** Set if the script deploys any stack that its argument names, so it does not show which stacks the swarm has. */
   readonly isGeneric?: true;
 }
 
-/** For all runs together: about two seconds. */
+/** The step limit for all dry runs together, which amounts to about two seconds. */
 const maxSteps = 300_000;
-/** They describe the user's computer. */
-const ownVariable =
+/** Variables that describe the user's computer. They are neither passed to a dry run nor taken from it. */
+const hostVariable =
   /^(?:PATH|HOME|PWD|OLDPWD|USER|HOSTNAME|SHLVL|CDPATH|IFS|DOCKER_(?:HOST|CONTEXT|CONFIG|TLS\w*|CERT_PATH))$/;
 
 /**
- * @param paths those of the stack files
- * @param names the stacks that a script may take as its argument
+ * @param paths the paths of the stack files
+ * @param names the stack names that a script may take as its argument
  * @param given the user's variables
  */
 export function readCommands(
@@ -35,8 +36,8 @@ export function readCommands(
 ): readonly Run[] {
   const copy = new FolderCopy(folder);
   const stackFiles = new Map(paths.map((path) => [path, folder.text(path) ?? '']));
-  const variables = new Map([...given].filter(([name]) => !ownVariable.test(name)));
-  const setting: DrySetting = { copy, stackFiles, variables, steps: maxSteps };
+  const variables = new Map([...given].filter(([name]) => !hostVariable.test(name)));
+  const setting: DryRunContext = { copy, stackFiles, variables, steps: maxSteps };
   const isExample = ({ kind }: Entry): number => Number(kind === 'example');
   const entries = entriesIn(folder, stackFiles, copy.root).toSorted((a, b) => isExample(a) - isExample(b));
   const plain = entries
@@ -49,8 +50,11 @@ export function readCommands(
     .map((run) => ({ ...run, deploys: run.deploys.map((each) => withOwnVariables(each, setting)) }));
 }
 
-/** Unless a script finds its own folder, nothing says whether it is started there or in that of the project. */
-function runEntry({ path, text }: Entry, args: string, setting: DrySetting): Recording {
+/**
+ * Runs an entry in its own folder. If it may be meant to start in the project's root folder, also runs it there, and
+ * returns the recording with more deploy commands.
+ */
+function runEntry({ path, text }: Entry, args: string, setting: DryRunContext): Recording {
   const cwd = path.startsWith('.') ? '' : folderOf(path);
   const own = dryRun(`${text} ${args}`, cwd, setting);
   if (
@@ -65,8 +69,11 @@ function runEntry({ path, text }: Entry, args: string, setting: DrySetting): Rec
 
 const usualArguments = ['all', 'deploy', 'up', 'deploy all', 'start', 'install', 'production', 'prod'];
 
-/** For a script that deploys nothing without arguments. It is given only words that it or a file name has. */
-function withArguments(run: Run, names: readonly string[], setting: DrySetting): Run {
+/**
+ * Retries a script that deploys nothing without arguments: first with the `usualArguments` whose words occur in the
+ * script or in a stack file's path, and then with stack names. Returns `run` if no attempt deploys anything.
+ */
+function withArguments(run: Run, names: readonly string[], setting: DryRunContext): Run {
   const text = setting.copy.text(run.path);
   if (run.kind !== 'script' || !/\$\{?[1@*#]/.test(text)) return run;
   const known = new Set([text, ...setting.stackFiles.keys()].join(' ').match(/[a-z]+/g));
@@ -86,10 +93,10 @@ function withArguments(run: Run, names: readonly string[], setting: DrySetting):
   return run;
 }
 
-/** Keeps the variables that the commands have set, with paths as they are on the first manager. */
-function withOwnVariables(command: DeployCommand, { copy, variables }: DrySetting): DeployCommand {
+/** Keeps only the variables that the script has set, and rewrites their paths for the simulated first manager. */
+function withOwnVariables(command: DeployCommand, { copy, variables }: DryRunContext): DeployCommand {
   const own = [...command.variables].filter(
-    ([name, value]) => !ownVariable.test(name) && value !== variables.get(name) && isFilledIn(value),
+    ([name, value]) => !hostVariable.test(name) && value !== variables.get(name) && isFilledIn(value),
   );
   return {
     ...command,

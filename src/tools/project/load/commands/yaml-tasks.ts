@@ -1,5 +1,5 @@
-// Finds the commands in the YAML files of Task, GitHub Actions, GitLab CI and Ansible, as scripts. It knows only the
-// keys under which they have commands, variables and the folder, at any depth.
+// Extracts shell scripts from the YAML files of Task, GitHub Actions, GitLab CI and Ansible. It does not model their
+// schemas, and only looks, at any depth, for the keys that hold commands, variables and the working folder.
 
 import { isRecord } from '../../../../simulation/model/is-record.ts';
 import { evaluated } from './document-commands.ts';
@@ -9,7 +9,7 @@ const variablesKey = /^(?:env|environment|vars|variables)$/;
 const folderKey = /^(?:dir|chdir|working-directory)$/;
 
 export interface YamlTask {
-  /** The keys that lead to it. Absent at the top of the file. */
+  /** The path of keys to the task's mapping. Absent for the top level of the file. */
   readonly title?: string;
   readonly text: string;
 }
@@ -61,8 +61,8 @@ function setupLines(key: string, value: unknown): readonly string[] {
 }
 
 /**
- * `{{.TAG}}`, `{{ tag }}` and `${{ env.TAG }}` become variables of the shell. Docker's own templates stay: their names,
- * as in `{{.Node.ID}}`, are neither in capitals nor in lower case.
+ * Turns `{{.TAG}}`, `{{ tag }}` and `${{ env.TAG }}` into shell variables. Docker's own templates, such as
+ * `{{.Node.ID}}`, are left unchanged, because their names are in mixed case.
  */
 function withShellVariables(text: string): string {
   return text.replace(
