@@ -2,6 +2,7 @@
 
 import { atLeast, between } from '../../simulation/docker/command-line/command.ts';
 import { bool, type Flag } from '../../simulation/docker/command-line/flag.ts';
+import { languageOf } from '../base/language.ts';
 import { translationFor } from '../base/translation.ts';
 import { chinese } from '../explain/catalogue/chinese.ts';
 import { type Catalogue, english } from '../explain/catalogue/english.ts';
@@ -75,6 +76,6 @@ function printExplanation(call: LabCall, subject: string): void {
 /** The language of `--lang`, else of the shell's locale, else (except for JSON) of the playground page. */
 function catalogueOf({ flags: given, terminal: { env, screen } }: LabCall): Catalogue {
   const ofPage = given.on('json') ? undefined : translationFor(screen, env)?.language;
-  const language = given.text('lang') || env.get('LC_ALL') || env.get('LANG') || ofPage || '';
+  const language = given.text('lang') || languageOf((name) => env.get(name)) || ofPage || '';
   return language.startsWith('zh') ? chinese : english;
 }
