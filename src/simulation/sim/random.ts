@@ -3,7 +3,6 @@
 // stream's state is four integers.
 
 import { sha256 } from '@noble/hashes/sha2.js';
-import { utf8ToBytes } from '@noble/hashes/utils.js';
 import seedrandom from 'seedrandom';
 import { assert } from './assert.ts';
 import { isLegacySeed, plainSeed } from './seed.ts';
@@ -24,6 +23,7 @@ export interface Stream {
 }
 
 const two32 = 0x1_0000_0000;
+const encoder = new TextEncoder();
 
 class Xor128Stream implements Stream {
   generator: seedrandom.StatefulPRNG<StreamState>;
@@ -65,7 +65,7 @@ export function stableStream(seed: string, name: string): Stream {
  * differ by the same mask for every seed. A hash that is not linear makes them independent.
  */
 function hashedState(text: string): StreamState {
-  const words = new DataView(sha256(utf8ToBytes(text)).buffer);
+  const words = new DataView(sha256(encoder.encode(text)).buffer);
   return { x: words.getInt32(0), y: words.getInt32(4), z: words.getInt32(8), w: words.getInt32(12) };
 }
 
