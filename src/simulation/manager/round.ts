@@ -2,6 +2,7 @@
 // restore, lose leadership, apply, snapshot, announce, advance. A round that must be durable waits for the
 // disk, while Raft steps further messages.
 
+import { defaultClusterSpec } from '../model/defaults.ts';
 import {
   advance,
   applyConfigurationChange,
@@ -34,10 +35,6 @@ import { connect, disconnect, sendToPeer } from './peers.ts';
 import { raftEnvironment } from './raft-environment.ts';
 import type { ManagerState } from './state.ts';
 import { writeRound, writeSnapshot } from './storage.ts';
-
-/** The defaults until there is a cluster record (R-R6). */
-const defaultSnapshotInterval = 10_000;
-const defaultKeptEntries = 500;
 
 /**
  * Runs everything that can run now: the writer's jobs, and rounds up to the first that waits for the disk.
@@ -212,7 +209,8 @@ function installSnapshot(
 function maybeSnapshot(context: ManagerContext, manager: ManagerState): void {
   const { raft, store } = manager;
   const cluster = store.tables.cluster.values().next().value;
-  const interval = cluster?.spec.snapshotInterval ?? defaultSnapshotInterval;
+  // The defaults apply until there is a cluster record (R-R6).
+  const interval = (cluster?.spec ?? defaultClusterSpec).snapshotInterval;
   const { applied } = raft.log;
   if (interval === 0 || applied - manager.snapshotIndex < interval) return;
   // A snapshot that arrived while the round was being saved has replaced the log already and will replace the
@@ -235,7 +233,7 @@ function maybeSnapshot(context: ManagerContext, manager: ManagerState): void {
   const saved = raft.log.entries.filter(({ index }) => index > applied && index <= raft.log.saving);
   writeSnapshot(context, snapshot, saved, { term, vote, commit });
   manager.snapshotIndex = applied;
-  const kept = cluster?.spec.logEntriesForSlowFollowers ?? defaultKeptEntries;
+  const kept = (cluster?.spec ?? defaultClusterSpec).logEntriesForSlowFollowers;
   // After a restart the log begins at its snapshot, so it may already be compacted beyond this index.
   if (applied - kept > raft.log.baseIndex) compact(raft, applied - kept);
 }

@@ -7,7 +7,7 @@ import type { Message } from './message.ts';
 import type { Progress } from './progress.ts';
 import type { Reads } from './readindex.ts';
 
-/** The four roles of §5.1, and the pre-candidate of thesis 9.6. */
+/** The three roles of §5.1, and the pre-candidate of thesis 9.6. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** The settings of a node, fixed for its life. Times are in ticks, sizes in bytes. */

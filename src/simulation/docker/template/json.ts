@@ -25,7 +25,7 @@ export function toJson(value: GoValue): unknown {
       return value.entries === undefined ? null : toObject([...value.entries].sort(byKey));
     case 'struct':
       if (value.methods.size === 0) return toObject(members(value));
-      // A list row has its own MarshalJSON, whose output always has HTML escapes (0.5).
+      // A list row has its own MarshalJSON, whose output always has HTML escapes.
       return new RawJson(encodeJsonEscapingHtml(toObject(results(value).sort(byKey))));
     case 'pointer':
       return value.to === undefined ? null : toJson(value.to);

@@ -1,5 +1,4 @@
-// The prune routes for containers, networks, volumes and images. Sizes are not simulated, so no space is
-// reclaimed.
+// The prune routes for containers, networks, volumes and images. Only containers report reclaimed space.
 
 import { isUp } from '../../agent/container.ts';
 import { imageIdOf } from '../../agent/local-images.ts';

@@ -15,6 +15,7 @@ import { beside, machines, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { useFit } from './fit.ts';
 import { headline } from './headline-text.ts';
+import { slowSpeed } from './motion.ts';
 import { Properties } from './properties.tsx';
 import { Requests } from './requests.tsx';
 import { maxPlates, Scene } from './subject/scene.tsx';
@@ -22,8 +23,7 @@ import { maxPlates, Scene } from './subject/scene.tsx';
 /** The headline for screen readers. While time runs it changes at most every 2 s, so users can follow. */
 const announced = signal('');
 const announceInterval = 2_000;
-/** Below this speed the headline is announced at once. */
-const slowSpeed = 0.1;
+/** In slow motion, the headline is announced at once. */
 const isSlow = computed(() => speed.value < slowSpeed);
 const sentence = computed(() => headline.value.join(' ').trim());
 

@@ -11,7 +11,7 @@ export interface Instant {
   readonly at: number;
 }
 
-/** Below this speed, messages and requests are drawn at their real positions. */
+/** A lower speed is slow motion, in which messages and requests are drawn at their real positions. */
 export const slowSpeed = 0.1;
 /** Above this speed, they are counted instead of drawn. */
 export const maxDrawnSpeed = 10;

@@ -1,6 +1,7 @@
 // The controls for play, pause, steps and speed.
 
 import type { JSX } from 'preact';
+import { slowSpeed } from '../diagram/motion.ts';
 import { menuOpener } from '../panels/menu.tsx';
 import {
   chooseSlowElections,
@@ -43,7 +44,7 @@ function state(): string {
   const t = texts.value;
   if (beside.value !== undefined) return t.inBoth;
   if (speed.value === 0) return now.value < end.value ? t.past(end.value - now.value) : t.isPaused;
-  if (speed.value < pace.value && speed.value < 0.1) return t.slowMotion;
+  if (speed.value < pace.value && speed.value < slowSpeed) return t.slowMotion;
   if (now.value < end.value) return t.replays;
   return behind.value ? t.isBehind : t.live;
 }
