@@ -10,7 +10,7 @@ import { ConnectionLost } from '../../simulation/engine/http.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import type { FiberRunner } from './pacer.ts';
 
-/** The virtual time that passes for one silent request before its connection is dropped, as by a timeout. */
+/** The most virtual time that passes for one request. Its connection is then dropped, as by a timeout. */
 const requestLimit = 15 * minute;
 /** How many steps the simulation takes before it yields to the event loop. */
 const stepsPerTurn = 200;
@@ -23,6 +23,7 @@ interface Need {
 }
 
 interface RequestNeed extends Need {
+  /** Whether the request only waits for what other clients do, as a followed log does. No time passes for it then. */
   readonly isPassive: () => boolean;
   /** The virtual microseconds until this request is dropped. Time that passes for `passUntil` does not count. */
   remaining: number;
@@ -41,7 +42,7 @@ export class ManualTime implements FiberRunner {
   #end: { readonly reason: unknown } | undefined;
 
   /**
-   * @param step as `Fibers.step`
+   * @param step handles the next event, but does not advance virtual time beyond `limit`
    * @param onFailure receives what the simulation has thrown
    * @param isStepLong whether the next step may compute for long, so that it gets a turn of its own
    */
@@ -114,7 +115,8 @@ export class ManualTime implements FiberRunner {
   }
 
   /**
-   * Advances in the next turn of the event loop. Rejections wait too, so that endless retries cannot block the loop.
+   * Advances in the next turn of the event loop. After `stop`, new waits are also rejected only then, so that a caller
+   * that keeps retrying cannot block the loop.
    */
   #schedule(): void {
     if (this.#isScheduled) return;

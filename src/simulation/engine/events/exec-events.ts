@@ -1,4 +1,5 @@
-// The events of users' execs. They are derived from the world, so that a replay recovers them.
+// Emits the events of `docker exec` for `docker events`. An engine records no events until a client asks for them. It
+// then gets the earlier ones from a replay of the run, which has a watcher of its own.
 
 import type { CommandNote, ExecSpec } from '../../agent/commands/state.ts';
 import { type LocalContainer, labelsOf, listLocalContainers } from '../containers/local-containers.ts';
@@ -12,7 +13,7 @@ export class ExecEventWatcher {
   readonly #engine: RecordingEngine;
   /** The containers of running execs, by exec ID. */
   readonly #running = new Map<string, LocalContainer>();
-  /** An exec that cannot start ends during the world event that starts it, so ends are reported afterwards. */
+  /** The ends that `poll` has yet to emit. They wait, so that the start of an exec that fails at once comes first. */
   readonly #ends: ExecEnd[] = [];
 
   constructor(engine: RecordingEngine) {
@@ -40,12 +41,12 @@ export class ExecEventWatcher {
   /** Emits the ends noted during the last world event. */
   poll(): void {
     if (this.#ends.length === 0) return;
-    for (const { session, exitCode } of this.#ends.splice(0)) {
-      const local = this.#running.get(session);
+    for (const { session: execId, exitCode } of this.#ends.splice(0)) {
+      const local = this.#running.get(execId);
       if (local === undefined) continue;
-      this.#running.delete(session);
+      this.#running.delete(execId);
       this.#emit(local, 'exec_die', [
-        ['execID', session],
+        ['execID', execId],
         ['exitCode', String(exitCode)],
       ]);
     }

@@ -51,8 +51,8 @@ const dispatcherStopped: CallError = { code: 'Aborted', message: 'dispatcher is 
 const notWritten: CallError = { code: 'Unknown', message: proposalDropped };
 
 /**
- * Handles an agent's call and responds, either at once or when its content is written.
- * @param route the hosts that the call has passed, the caller's first
+ * Handles an agent's call and responds, either at once or after the write that the call causes.
+ * @param route the hosts that the call has passed, starting with the caller
  */
 export function call(
   context: DispatcherContext,
@@ -89,7 +89,7 @@ function handleCall(
 
 /**
  * Ends all sessions on an orderly loss of leadership (R-R157). Queued updates are lost; agents report them
- * again. A node that waits to be written as ready gets its session and loses it at once.
+ * again. A registration that is not written yet still gets its response, but that session ends at once.
  */
 export function stopDispatcher(context: DispatcherContext, state: DispatcherState): void {
   const { queued, writing } = state.batch;
@@ -129,8 +129,10 @@ export const dispatcherReactor: Reactor<DispatcherState, DispatcherTimer, Dispat
     };
     for (const cluster of context.store.list('cluster'))
       setHeartbeatPeriod(state, cluster.spec.dispatcherHeartbeat);
+    // A leaked dispatcher is one that still runs from an earlier leadership of this manager (leak.ts).
     if (!resumeLeaked(context, state))
       for (const node of context.store.list('node')) awaitNode(context, state, node);
+    // Calls are served only after every node has been marked as unknown.
     state.running = state.unmarked.size === 0;
     if (!state.running) context.request({ kind: 'mark-unknown' });
     return state;

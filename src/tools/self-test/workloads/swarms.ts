@@ -1,5 +1,6 @@
-// Machines leave, start swarms of their own, join each other's swarms and force new clusters, in any order. This
-// workload continues another, so the first swarm has that one's services and faults.
+// Command templates for the self-test, in which machines leave, start swarms of their own, join each other's swarms and
+// force new clusters. They run after another workload, so the first swarm already has services and faults. Each action
+// has a weight, the machines on which it may run, and a command whose `{placeholders}` come from tables (workload.ts).
 
 import type { Workload } from './workload.ts';
 
