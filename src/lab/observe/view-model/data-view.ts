@@ -49,17 +49,16 @@ const removals: readonly DataFate[] = ['ends with its container', 'volume remove
 /** By machine. */
 export function dataStoresOf(observer: DataObserver): ReadonlyMap<string, readonly DataStore[]> {
   const roles = rolesOfCopies(observer);
-  const stores = new Map<string, DataStore[]>();
+  const stores = new Map<string, Map<string, DataStore>>();
   for (const access of observer.homes.history.accesses) {
     const { copy, machine, mount } = access;
     const role = roles.get(copy);
     if (role === undefined || mount === undefined) continue;
-    const known = stores.get(machine) ?? [];
-    if (known.some(({ name }) => name === mount.source) || removals.includes(observer.fateOf(access)))
-      continue;
-    stores.set(machine, [...known, { ...role, name: mount.source }]);
+    const byName = stores.get(machine) ?? new Map<string, DataStore>();
+    if (byName.has(mount.source) || removals.includes(observer.fateOf(access))) continue;
+    stores.set(machine, byName.set(mount.source, { ...role, name: mount.source }));
   }
-  return stores;
+  return new Map([...stores].map(([machine, byName]) => [machine, [...byName.values()]]));
 }
 
 /** By `DataAccess.copy`. */

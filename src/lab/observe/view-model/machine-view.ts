@@ -147,11 +147,12 @@ function volumesOn(
   const volumes = [...memory.volumes.keys()].filter((name) => !isHostFolder(name));
   // A folder of the host is drawn only if a service has had data in it.
   const folders = dataStores.flatMap(({ name }) => (isHostFolder(name) && hasPath(memory, name) ? name : []));
+  const storesByName = new Map(dataStores.map((store) => [store.name, store]));
   return [...volumes, ...folders].map((name) => {
     const backing = backingAt(memory, name);
     const entries = [...entriesAt(world, memory, name)];
     const written = entries.filter((file) => !isInitialFile(...file));
-    const store = dataStores.find((each) => each.name === name);
+    const store = storesByName.get(name);
     const isStartedOver = store !== undefined && store.is !== 'home';
     const hasData = store?.standsForData || (isStartedOver ? written : entries).length > 0;
     return {
