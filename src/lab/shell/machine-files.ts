@@ -1,5 +1,5 @@
-// The file systems of a session's machines. Each machine of each world has its own; the script's folder is
-// shared.
+// The file systems that the shells of a session's machines see. Only the script's folder is shared. A command can
+// replace the session's world, so the files are kept by world. A *swarm folder* is a machine's /var/lib/docker/swarm.
 
 import { isSimulatedPath } from '../../simulation/agent/mounts.ts';
 import { cleanPath } from '../../simulation/model/volume-options.ts';
@@ -54,7 +54,7 @@ export class MachineFiles {
     return tree;
   }
 
-  /** Gives a machine the files of a new one. */
+  /** Resets the files of a machine, as after a wiped disk. */
   erase(host: string): void {
     this.#trees.get(this.#session.swarm)?.delete(host);
     const sources = this.#bindSources.get(this.#session.swarm);
@@ -62,8 +62,8 @@ export class MachineFiles {
   }
 
   /**
-   * Wraps a program so that it sees what containers have written to bind mounts, and its changes to those and
-   * to a swarm folder reach the machine's disk. A rejected change makes it fail.
+   * Wraps a program so that it sees what containers have written to bind mounts. Its own changes to bind mounts and
+   * swarm folders are then written to the simulated disk. The program fails if the disk rejects such a change.
    */
   withMachineDisks(name: string, program: ShellProgram): ShellProgram {
     const commit = (call: Call, culprit: string): boolean => {

@@ -46,25 +46,26 @@ interface LastingWorld<T extends WorldTypes> {
   readonly handled: number;
   /** The sequence number of the last event that was created. */
   readonly seq: number;
+  /** The state of the hash over all events so far. */
   readonly digest: readonly [number, number];
   readonly hosts: readonly LastingHost<T>[];
   readonly links: readonly LinkState[];
   readonly streams: readonly (readonly [name: string, state: StreamState])[];
   readonly journal: readonly JournalEntry<T>[];
-  /** Absent if it is empty. */
+  /** The storage outside all hosts, such as file servers. Absent if it is empty. */
   readonly shared?: SharedStorage;
   /** Absent if no race was met or set. */
   readonly races?: SavedRaces;
   /** The seed of `streams`. Absent if it is `seed`. */
   readonly currentSeed?: string;
-  /** `World.focus`, if it is set. */
+  /** The ID of the swarm that observers report on, if one is chosen. */
   readonly focus?: string;
   /** Inputs that are not due yet. */
   readonly inputs: readonly SimEvent<T>[];
 }
 
 export type LastingHost<T extends WorldTypes> = Omit<Host<T>, 'state' | 'backlog'> & {
-  /** The state that its program passes to a replacement program. */
+  /** The state that the host's program keeps if a newer version of it has to start in its place. */
   readonly kept: T['kept'] | undefined;
 };
 
@@ -72,12 +73,14 @@ interface WorldMemory<T extends WorldTypes> {
   /** In the same order as the hosts. */
   readonly programs: readonly ProgramMemory<T>[];
   readonly queue: readonly SimEvent<T>[];
+  /** The events that a pause of their host has deferred, and that are due now. */
   readonly resumed: readonly Delivery<T>[];
   readonly cancelled: readonly number[];
 }
 
 interface ProgramMemory<T extends WorldTypes> {
   readonly state: T['state'] | undefined;
+  /** The events that wait while the host is paused. */
   readonly backlog: Delivery<T>[];
 }
 
@@ -153,7 +156,7 @@ export function copyWorld<T extends WorldTypes>(parts: WorldParts<T>): WorldPart
   return { ...copyPlain({ ...parts, journal: [] }), journal };
 }
 
-/** A Raft log and the journal grow long, and an earlier fork has marked their start. */
+/** Marks the items of a growing list as immutable. It stops at the items that an earlier copy has marked. */
 function markNewItems(items: readonly unknown[]): void {
   for (const item of items.slice(items.findLastIndex(isMarkedImmutable) + 1)) markImmutable(item);
 }

@@ -1,6 +1,8 @@
 // Searches for the smallest safe fix of each finding. In each round every service tries one remedy, and
 // only the affected trials run, so the number of rounds does not grow with the number of services. The chosen
-// fixes are then confirmed together, in all trials.
+// fixes are then confirmed together, in all trials. A *remedy* is a change to try, and a *fix* a remedy that has
+// passed. A *pin* is a remedy that ties a service to the machine with its data, by a node label. A finding about the
+// swarm as a whole has the service `''`.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { inEnglish, msg } from '../catalogue/message.ts';
@@ -25,7 +27,7 @@ export interface FixSubject {
   recheck(fixes: readonly StackRemedy[], groups?: ReadonlySet<TrialGroup>): Promise<StackResult>;
 }
 
-/** The number of confirmations after which a service gets no further remedy, and the limit for all. */
+/** Limits on the confirmations. New remedies are tried only before the first `withRetry` of them. */
 const confirmations = { withRetry: 3, max: 6 };
 /** The most remedies in one chain, in which each further remedy fixes a finding that the previous ones cause. */
 const maxChain = 3;
@@ -45,7 +47,7 @@ interface FindingSearch {
   chosenIn?: StackResult | undefined;
 }
 
-/** @returns the occurrences of the findings, because each service has its own fix */
+/** Returns one finding for each affected service, with its fix or else with advice. */
 export async function withFixes(
   result: StackResult,
   subject: FixSubject,
@@ -173,7 +175,8 @@ class Search {
         ];
       }),
     );
-    // Further managers are safe only if the services that they would let move are pinned, so combine these fixes.
+    // With more managers, the quorum survives a lost machine, so services can move away from their data. A fix that
+    // promotes workers is therefore combined with the pins of those services.
     const isPin = (step: FindingSearch) => fixes.get(step)?.label && this.#isFreed(step.finding.service);
     const parts = [...chosen.filter(isPin), ...chosen.filter((step) => fixes.get(step)?.promotes)];
     const whole = combined(...parts.flatMap((step) => fixes.get(step) ?? []));
@@ -222,7 +225,7 @@ class Search {
   }
 
   /**
-   * A remedy has helped, but causes a new finding. Replaces it with its combinations with the fixes for that finding.
+   * Handles a remedy that has helped, but causes a new finding: queues it again, once with each remedy for that finding.
    * @param name the finding to fix instead, which need not be new
    */
   #chain(
@@ -269,14 +272,14 @@ class Search {
     );
   }
 
-  /** Whether the further managers of a chosen fix let a service leave its data. */
+  /** Whether a chosen fix adds managers, and only a lost quorum had kept the service on the machine with its data. */
   #isFreed(name: string): boolean {
     const service = this.#before.services.find((each) => each.name === name);
     const hasPromoted = fixesOf(this.#chosen()).some(({ promotes }) => promotes !== undefined);
     return hasPromoted && service !== undefined && staysWithoutQuorum(service, this.#before);
   }
 
-  /** Whether a fix that is chosen or being tried for the service protects its data. */
+  /** Whether a fix that is chosen or being tried for the service is about its data, or is a pin. */
   #protectsData(name: string): boolean {
     return this.#steps.some(
       ({ finding, queue: [candidate] = [] }) =>
