@@ -261,7 +261,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       const page = await open('#lesson=1&step=2', laptop);
       await atSection(page, step);
       const type = async (line: string) => {
-        await page.getByRole('textbox', { name: 'Terminal input' }).focus();
+        await page.getByRole('textbox', { name: /^(?:Terminal input|终端输入)$/ }).focus();
         await page.keyboard.type(`${line}\n`);
       };
 
