@@ -144,7 +144,10 @@ export class Grader {
 
   /** Whether the learner's commands reach the goal within two minutes, without the suggested ones. */
   isOnItsWay(): boolean {
-    return this.#parts.commands.hasOwnCommands && !this.isRefused && this.goal.isReachedByWaiting();
+    const { hasOwnCommands, running } = this.#parts.commands;
+    // A learner who is typing a suggested block line by line must be able to finish it before time passes.
+    if (running !== undefined && running.block === this.#step.remaining[0]?.block) return false;
+    return hasOwnCommands && !this.isRefused && this.goal.isReachedByWaiting();
   }
 
   /** Whether the goal was reached, but in a state from which a later step does not work. */
