@@ -16,12 +16,12 @@ import { explainSession } from '../operations/explain.ts';
 import { type Status, statusOf, whyNotSubject } from '../operations/questions.ts';
 import type { NewMachineOptions } from '../operations/setup.ts';
 import {
-  addLoadBalancer,
   addMachine,
   checkMachine,
   defineImage,
   defineProgram,
   removeMachine,
+  setLoadBalancer,
 } from '../operations/setup.ts';
 import { storyOf } from '../operations/story.ts';
 import { fork, loadWorld } from '../operations/worlds.ts';
@@ -235,9 +235,9 @@ export class Lab extends LabAssertions {
     return this.#requests.request(to, options);
   }
 
-  /** Adds an external load balancer on its own machine. Send requests to `NAME:PORT`. */
+  /** Adds an external load balancer on its own machine, or replaces the one of that name. It listens at `NAME:PORT`. */
   loadBalancer(name: string, options: LoadBalancerOptions): LoadBalancer {
-    return this.driver.call(addLoadBalancer, name, options);
+    return this.driver.call(setLoadBalancer, name, options);
   }
 
   // Machines and randomness.

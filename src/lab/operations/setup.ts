@@ -116,11 +116,6 @@ export function removeMachine(session: Session, name: string): void {
   wipe(session, [name]);
 }
 
-export function addLoadBalancer(session: Session, name: string, given: LoadBalancerOptions): LoadBalancer {
-  checkNewMachine(session.swarm, name);
-  return setLoadBalancer(session, name, given);
-}
-
 /** Adds a load balancer, or replaces the one that has this name. */
 export function setLoadBalancer(session: Session, name: string, given: LoadBalancerOptions): LoadBalancer {
   const { swarm } = session;
