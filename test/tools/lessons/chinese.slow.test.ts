@@ -23,9 +23,9 @@ function untranslated({ sandbox, section }: LessonPlayer): string[] {
       const result = sandbox.condition(expected.text);
       if (result.succeeded) return [];
       const { kind, text } = unmetText({ ...result, expected, found: result.error }, true, 'zh').found;
-      // Errors of Docker, bash and curl stay as they are.
+      // Errors of Docker, bash and curl stay as they are, and so does a command in backticks.
       const english = kind === 'sentence' ? /[a-z] [a-z]/ : /^(?:lab[ :]|the command)/m;
-      return english.test(text) ? `${expected.text}: ${text}` : [];
+      return english.test(text.replace(/`[^`]*`/g, '')) ? `${expected.text}: ${text}` : [];
     });
   });
 }

@@ -245,7 +245,7 @@ describePage('keeping work', 'vite.web.config.ts', (open) => {
       await page.getByLabel(c.amounts.workers, { exact: true }).fill('2');
       await button(page, c.submit).click();
       await status('2 workers');
-      const label = page.getByRole('region', { name: c.applied }).getByText('docker node update --label-add');
+      const label = page.getByRole('dialog').getByText('docker node update --label-add').first();
       await label.waitFor();
       await shoot(page, 'fix after answers');
       await page.reload();
