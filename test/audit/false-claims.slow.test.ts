@@ -2,7 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Phase } from '../../src/lab/observe/outages/phases.ts';
+import { task } from '../simulation/agent/worker.ts';
 import { checkBlame } from './checks/blame.ts';
+import { checkLoss } from './checks/causes.ts';
 import { checkListedFaults, checkNamedRepairs, checkStatedRepair } from './checks/completeness.ts';
 import { type Audit, checkOutage } from './checks/phases.ts';
 import { Experiments, outagesOf, type Symptom } from './experiments.ts';
@@ -27,6 +29,14 @@ test('a step that is neither necessary nor enough is no cause', async () => {
   const { audit, snapshots, from } = await outageOf({ condition: 'serves', rules: 'verdict' });
   await checkBlame(audit, [harmless], snapshots, from);
   expect(audit.findings.falseClaims).toContainEqual(expect.stringMatching(/^necessity/));
+});
+
+test('a task that was killed was not stopped by an update', async () => {
+  const { audit, snapshots } = await outageOf({ condition: 'serves', rules: 'verdict' });
+  const { id } =
+    snapshots.at(-1)?.tasks.find(({ desired }) => desired === 'shutdown') ?? expect.unreachable();
+  checkLoss(audit.findings, { kind: 'update', times: 1, task: task(id) }, snapshots);
+  expect(audit.findings.falseClaims).toContainEqual(expect.stringMatching(/^loss update/));
 });
 
 test.each<[string, Symptom['rules'], Omit<Phase, 'seconds'>]>([

@@ -111,7 +111,8 @@ export function snapshotOf(swarm: SwarmState, service = 'web', at = swarm.world.
     const machine = state?.get('node', task.nodeId)?.description?.hostname ?? '';
     const [state_, desired] = [task.status.state, task.desiredState].map(taskStateName);
     const name = `${task.serviceAnnotations.name}.${task.slot || machine}`;
-    return { id: task.id, name, machine, state: state_, desired, error: task.status.err };
+    const isOutdated = record !== undefined && task.specVersion !== record.specVersion;
+    return { id: task.id, name, machine, state: state_, desired, error: task.status.err, isOutdated };
   });
   const registry = hosts.map((host) => world.configOf(host)).find(({ role }) => role === 'registry');
   return {

@@ -38,7 +38,9 @@ const isRejected = (loss: Loss, state: Snapshot) => taskOf(loss, state)?.state =
 const losses: Table<Loss> = {
   machine: ({ outages }, state) => areUnavailable(outages, state),
   'node left': (loss, state) => taskOf(loss, state)?.machine === '' || !containerOf(loss, state),
-  update: (loss, state) => state.update !== undefined && isUnwanted(loss, state),
+  // A later request clears the status of an update, even if it changes nothing. The task's old spec still shows it.
+  update: (loss, state) =>
+    (state.update !== undefined || taskOf(loss, state)?.isOutdated === true) && isUnwanted(loss, state),
   'out of memory': (loss, state) => containerOf(loss, state)?.outOfMemory === true,
   killed: (loss, state) => containerOf(loss, state)?.wasSignalled === true,
   registry: (loss, state) => state.isRegistryDown && isRejected(loss, state),
@@ -159,7 +161,9 @@ export function checkCause(findings: Findings, cause: Cause, states: readonly Sn
       statesWith(obstacles, cause.obstacle, states).length > 0,
       'it is never true',
     );
-  const loss = cause.kind === 'shortfall' ? cause.loss : undefined;
-  if (loss !== undefined)
-    findings.check(`loss ${loss.kind}`, statesWith(losses, loss, states).length > 0, 'it is never true');
+  if (cause.kind === 'shortfall' && cause.loss !== undefined) checkLoss(findings, cause.loss, states);
+}
+
+export function checkLoss(findings: Findings, loss: Loss, states: readonly Snapshot[]): void {
+  findings.check(`loss ${loss.kind}`, statesWith(losses, loss, states).length > 0, 'it is never true');
 }
