@@ -37,7 +37,8 @@ const cutRequest = (imageFlags: string, serviceFlags = '') =>
 test('a request that SIGKILL has cut off gets a grace period with which it ends', inFullRun, async () => {
   const why = await cutRequest('--stop ignores');
   const [, flag] =
-    /You can: .*, which .*docker service update (--stop-grace-period \w+) app/s.exec(why('request')) ?? [];
+    /You can: .*docker service update (--stop-grace-period \w+) app.*drains slower/s.exec(why('request')) ??
+    [];
   expect(flag).toBe('--stop-grace-period 30s');
   expect((await cutRequest('--stop ignores', flag))('request')).toMatch(/^[^\n]*\b200\b/);
 });

@@ -134,7 +134,7 @@ test('a real swarm is searched and replayed without a file', async () => {
 
 test('files are compared, and --require decides the exit code', inFullRun, async () => {
   const both = await swarmlab('tolerance three.sh db.sh --seeds 1 --up-to 2 --require 1');
-  expect(both.out).toMatch(/^ +three.sh +passed +1\n +db.sh +FAILED +0$/m);
+  expect(both.out).toMatch(/^ +three.sh +passed +1 +-\n +db.sh +FAILED +0 +has quorum/m);
   expect(both.err).toMatch(/^three\.sh: up to 232 runs \(16 for 10 sets.*--require 1 is not met/s);
   expect(both.code).toBe(1);
   expect((await swarmlab('tolerance three.sh --seeds 1 --up-to 1 --require 1')).code).toBe(0);

@@ -79,8 +79,11 @@ async function expectSameAnswer(
   expect(report.findings.map(({ breaks, severity, fix }) => [breaks, severity, fix !== undefined])).toEqual(
     command.weaknesses.map(({ breaks, severity, mend }) => [breaks, severity, mend !== undefined]),
   );
+  // The JSON hides a password, and the user's file keeps it.
   for (const { text } of report.fix?.files.filter(({ name }) => name !== 'swarmlab.yml') ?? [])
-    expect([command.mended, ...(command.fixedOverrides ?? [])]).toContain(text);
+    expect([command.mended, ...(command.fixedOverrides ?? [])]).toContain(
+      text.replace('PASSWORD: secret', 'PASSWORD: redacted'),
+    );
   const shown = report.sections.flatMap(({ lines }) => lines).join('\n');
   for (const { text } of command.caveats) expect(shown).toContain(text.replaceAll(`${root}/`, ''));
   for (const cell of command.cells.filter(({ service }) => service !== '')) {
