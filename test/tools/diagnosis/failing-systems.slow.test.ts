@@ -60,7 +60,7 @@ async function simulate(file: string, property: string, seed: string, schedule: 
 }
 
 async function expectOutage(file: string, property: string, report: string) {
-  const whole = groupOf(/ outage (.*?) odds /, report);
+  const whole = groupOf(/ outage (.*?) odds /, report).replace(/ \(\d+ of \d+ requests failed\)/, '');
   // The auditor checks the figure with the repairs, which comes first.
   const row = /^\S+[;,] (?:it would have lasted|without a repair, it|but it) (.*)/.exec(whole)?.[1] ?? whole;
   const seed = /repeat .*?--seed (\S+)/.exec(report)?.[1] ?? '1';
