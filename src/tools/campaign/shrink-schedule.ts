@@ -99,8 +99,12 @@ export function* smallerSchedules(
     }
 }
 
-/** The shortest duration to try. A crash is not shrunk below the time that a real machine needs to boot. */
+/**
+ * The shortest duration to try. A real machine needs time to boot after a crash. A drain and its end are two docker
+ * commands, which neither a user nor the replay of a plan can run in the same moment.
+ */
 function shortestOf({ kind, duration = 0 }: ScheduledFault): number {
+  if (kind === 'drain') return Math.min(duration, second);
   return kind === 'crash' ? Math.min(duration, bootTime) : 0;
 }
 
