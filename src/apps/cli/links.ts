@@ -17,7 +17,7 @@ import {
 } from '../../tools/report/playground-link.ts';
 import type { Entry, Report } from '../../tools/report/report.ts';
 import { expectedFailure, type WatchableRun } from '../../tools/report/rerun.ts';
-import type { CheckOptions } from '../../tools/run/check-test.ts';
+import { type CheckOptions, faultSchedule } from '../../tools/run/check-test.ts';
 import { differenceWarning, type Original } from '../../tools/run/difference.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
 import { planToCause, replay, type VerdictOptions } from '../../tools/run/plan.ts';
@@ -33,19 +33,22 @@ export async function withLinks(report: Report, flags: LinkFlags): Promise<Repor
   const links = new Map<Entry, NamedLink>();
   for (const entry of report.entries) {
     const { failedRun } = entry;
-    if (failedRun !== undefined && 'name' in failedRun && links.size < maxLinks)
-      links.set(entry, { ...(await linkToRun(playground, failedRun)), name: failedRun.name });
+    if (failedRun === undefined || !('name' in failedRun) || links.size === maxLinks) continue;
+    const link = await linkToRun(playground, failedRun);
+    if (link !== undefined) links.set(entry, { ...link, name: failedRun.name });
   }
   return { ...report, entries: report.entries.map((entry) => ({ ...entry, link: links.get(entry) })) };
 }
 
-async function linkToRun(address: string, failedRun: WatchableRun): Promise<PlaygroundLink> {
+/** Undefined if the run has failed only because a fault changed nothing, which leaves nothing to watch. */
+async function linkToRun(address: string, failedRun: WatchableRun): Promise<PlaygroundLink | undefined> {
   const { run, command, cause, skipsRepair = false } = failedRun;
   if (run === undefined) return { missing: 'the file that was tested could not be run here' };
   const checked = await run({}).catch((error) => stepErrorText('repeat the run', error));
   if (typeof checked === 'string') return { missing: checked };
   const failure = expectedFailure(checked, failedRun);
   if (failure === undefined) return { missing: 'the run did not fail in the same way again' };
+  if (failure.property === faultSchedule) return undefined;
   const plan = checked.run.plan();
   if (plan === undefined) return { missing: 'the session was saved without its commands' };
   const { results, keepsGoing } = checked.run.session.properties;

@@ -30,6 +30,8 @@ function outagesIn(cause: Cause): readonly Outage[] {
   if ('outages' in cause) return cause.outages;
   if (cause.kind === 'updating') return cause.lost?.outages ?? [];
   if (cause.kind === 'shortfall' && cause.obstacle.kind === 'no node') return cause.obstacle.outages;
+  // The sentence names only the restart policy, which still applies when the machine is back.
+  if (cause.kind === 'shortfall' && cause.obstacle.kind === 'not restarted') return [];
   const losses = [
     'loss' in cause ? cause.loss : undefined,
     'other' in cause ? cause.other?.loss : undefined,

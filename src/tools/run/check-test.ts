@@ -24,6 +24,9 @@ import {
 import { ViolationCauses } from './violation-causes.ts';
 import type { CommandError } from './workload.ts';
 
+/** Stands in place of a property in the failure of a run whose given faults have changed nothing. */
+export const faultSchedule = 'the fault schedule';
+
 export interface CheckOptions extends TestOptions {
   /** A run with more events is stopped, and fails with `the run ends`. */
   readonly maxEvents?: number;
@@ -259,7 +262,7 @@ function workloadFailureOf(
   if (failure === undefined) {
     const { problem } = session.faults;
     const untested = { verdict: 'not tested', at: now, subject: 'last' } as const;
-    if (problem !== undefined) return { property: 'the fault schedule', ...untested, found: problem };
+    if (problem !== undefined) return { property: faultSchedule, ...untested, found: problem };
     if (strictProblem === undefined) return undefined;
     return { property: 'everything is simulated', ...untested, found: strictProblem };
   }

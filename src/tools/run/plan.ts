@@ -193,6 +193,7 @@ export interface PlanWithMoment extends JudgedPlan {
 
 /** A long outage is read at most this often before its violation. */
 const maxReadings = 600;
+const repairLine = 'lab repair';
 
 /**
  * Like `planToVerdict`, but also finds the moment to show: the last one up to the violation at which the cause is true,
@@ -233,7 +234,10 @@ export async function planToCause(
     const longer = { ...plan, until: formatDuration(at) };
     return { plan: longer, digest: session.swarm.world.digest, failure, moment: { at } };
   }
-  return { ...judged, moment: undefined };
+  if (options.skipsRepair || plan.lines.at(-1)?.type === repairLine) return { ...judged, moment: undefined };
+  // A cause that outlasts the faults may show only after their repair, as when a cut-off container keeps running.
+  const repair = { at: plan.until ?? '0s', type: repairLine };
+  return await planToCause({ ...plan, lines: [...plan.lines, repair] }, cause, options);
 }
 
 /** Evenly spaced times from the start of a limit to its violation, which is the last of them. */

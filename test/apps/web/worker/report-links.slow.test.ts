@@ -36,6 +36,17 @@ test('a link goes on to a cause that appears only after the violation', async ()
   ]);
 });
 
+test('a link goes on to a cause that appears only after the repair', async () => {
+  const script = `lab cluster --managers 1 --workers 1
+docker service create -q --name web --constraint node.role==worker --restart-condition none nginx
+lab property 'converged web within 40s'
+`;
+  const args = ['run', 'test.sh', '--faults', 'isolate worker1 at 1s for 1m'];
+  expect(await followLinks({ files: { 'test.sh': script }, args })).toEqual([
+    { title: expect.stringMatching(/^web runs 0 of 1 tasks: the restart policy/), problems: [] },
+  ]);
+});
+
 test('`swarmlab play` opens a run at its cause too', async () => {
   const file = join(folderWith({ 'test.sh': pinned }), 'test.sh');
   await captured(async () => {

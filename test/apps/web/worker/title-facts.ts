@@ -74,7 +74,10 @@ const facts: readonly Fact[] = [
     (page, name) => page.trial?.service === `site_${name}` && showsLostData(page),
   ],
   [/: (\w+) loses requests/g, (page, name) => hasViolated(page, `site_${name}`)],
-  [/: (\w+) (?:may not come back|does not come back|never comes up|is down while|cannot move)/g, isShort],
+  [
+    /: (\w+) (?:may not come back|does not come back|never comes up|is down (?:while|until)|cannot move)/g,
+    isShort,
+  ],
   [/two containers of (\w+)/g, (page, name) => (serviceIn(page, name)?.running ?? 0) >= 2],
 ];
 
