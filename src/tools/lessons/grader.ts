@@ -145,8 +145,10 @@ export class Grader {
   /** Whether the learner's commands reach the goal within two minutes, without the suggested ones. */
   isOnItsWay(): boolean {
     const { hasOwnCommands, running } = this.#parts.commands;
-    // A learner who is typing a suggested block line by line must be able to finish it before time passes.
-    if (running !== undefined && running.block === this.#step.remaining[0]?.block) return false;
+    const { remaining, section } = this.#step;
+    // Time must not pass between two lines of a question's experiment, because that could change the answer.
+    const isInBlock = running !== undefined && running.block === remaining[0]?.block;
+    if (isInBlock && questionOf(section) !== undefined) return false;
     return hasOwnCommands && !this.isRefused && this.goal.isReachedByWaiting();
   }
 
