@@ -64,7 +64,7 @@ export const whyNot = {
 
 function printExplanation(call: LabCall, subject: string): void {
   const { session, terminal } = call;
-  session.requireExplanations();
+  session.secrets.requireExplanations();
   const catalogue = catalogueOf(call);
   const explanation = explainSession(session, subject, catalogue);
   const output = call.flags.on('json')

@@ -96,7 +96,7 @@ const log = {
     },
   ],
   run: ({ args: [name], flags, session, terminal }) => {
-    session.requireExplanations();
+    session.secrets.requireExplanations();
     const { inspector, swarm } = session;
     const manager = name === undefined ? inspector.leader() : session.machine(name);
     if (manager === undefined)

@@ -216,7 +216,7 @@ export function registry(session: Session, state: string): void {
 
 /** Clears all faults, those of the network too. */
 export function repair(session: Session): void {
-  if (session.isPastConcealed)
+  if (session.secrets.isPastConcealed)
     throw failureWith(
       { kind: 'exercise' },
       'this swarm is an exercise: find the fault, and repair only that',

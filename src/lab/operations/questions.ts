@@ -34,7 +34,7 @@ export interface ServiceStatus {
 }
 
 export function statusOf(session: Session): Status {
-  session.requireExplanations();
+  session.secrets.requireExplanations();
   const { inspector, swarm } = session;
   const { world } = swarm;
   const nodes = swarm.state() === undefined ? [] : inspector.nodes();

@@ -54,7 +54,7 @@ const checkDrop = options(messageShape);
 const checkDelay = options<DelayOptions>({ ...messageShape, by: time });
 
 export function messages(session: Session): readonly RaftMessageViewModel[] {
-  session.requireExplanations();
+  session.secrets.requireExplanations();
   return raftMessages(session.swarm.world);
 }
 

@@ -34,6 +34,7 @@ import { formSwarm } from '../setup/form-swarm.ts';
 import { isSelector, layoutOf, selectMachines } from '../setup/layout.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
 import { Checks } from './checks.ts';
+import { ExerciseSecrets } from './exercise-secrets.ts';
 import { FaultInjector, type FaultSource } from './faults/injector.ts';
 import { type Feature, type FeatureClass, Features } from './features.ts';
 import { InvariantWatch } from './invariant-watch.ts';
@@ -99,11 +100,6 @@ export class Session implements PropertyHost {
   onWaitMet: ((what: string) => void) | undefined;
   /** The latest error of a `lab` command as structured data, if the error provides that. */
   errorFact: ErrorFact | undefined;
-  /**
-   * While `refusal` is set, as in an exercise, a request for an explanation fails with that message. Copies
-   * of the session share this object.
-   */
-  explanations: { refusal?: string | undefined } = {};
 
   readonly #options: SessionOptions;
   readonly #features = new Features<Session>(this);
@@ -113,10 +109,10 @@ export class Session implements PropertyHost {
   #swarm: Swarm;
   #tools: WorldTools;
   #history: CommandHistory | undefined = new CommandHistory();
-  #isPastConcealed = false;
 
   readonly faults: FaultInjector;
   readonly variables = this.feature(VariableSettings);
+  readonly secrets = this.feature(ExerciseSecrets);
   readonly checks = new Checks();
   /** The docker client's configuration (`~/.docker`). */
   readonly docker: DockerConfig = emptyConfig();
@@ -285,7 +281,7 @@ export class Session implements PropertyHost {
       throw error;
     }
     this.#beginning = beginning;
-    this.#isPastConcealed = false;
+    this.secrets.isPastConcealed = false;
     this.#history = this.#history?.inNewWorld() ?? new CommandHistory();
     this.#enter(swarm);
   }
@@ -359,8 +355,6 @@ export class Session implements PropertyHost {
   #copyWorld(other: Session, from: Swarm, scope: 'world' | 'session'): void {
     const swarm = from.at(from.world.fork());
     this.#beginning = other.#beginning;
-    this.#isPastConcealed = other.#isPastConcealed;
-    this.explanations = other.explanations;
     this.#history = other.#history && new CommandHistory(other.#history.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.writer.resume(swarm);
@@ -376,21 +370,11 @@ export class Session implements PropertyHost {
     this.#history = undefined;
   }
 
-  /** @throws ScenarioFailure while nothing may be explained */
-  requireExplanations(): void {
-    if (this.explanations.refusal !== undefined) throw new ScenarioFailure(this.explanations.refusal);
-  }
-
-  /** Whether this world is that of an exercise. */
-  get isPastConcealed(): boolean {
-    return this.#isPastConcealed;
-  }
-
   /** Drops the story and the commands so far, which are the hidden setup of an exercise. */
   concealPast(): void {
     this.#story.lines = [];
     this.#history = undefined;
-    this.#isPastConcealed = true;
+    this.secrets.isPastConcealed = true;
   }
 
   // Command history.
@@ -406,7 +390,7 @@ export class Session implements PropertyHost {
    */
   get plan(): Plan {
     if (this.#history !== undefined) return this.#history.plan(this.#beginning, this.#swarm.world.now);
-    if (this.#isPastConcealed)
+    if (this.secrets.isPastConcealed)
       throw failureWith({ kind: 'exercise' }, 'there is no plan for an exercise: its setup is hidden');
     if (this.seeds.length > 1)
       throw new ScenarioFailure(

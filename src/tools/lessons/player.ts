@@ -309,6 +309,6 @@ export class LessonPlayer {
     const refusal = this.#step.isCauseHidden
       ? lessonTexts[this.lesson.language].explanationLocked
       : undefined;
-    this.#host.session.explanations.refusal = refusal;
+    this.#host.session.secrets.explanations.refusal = refusal;
   }
 }

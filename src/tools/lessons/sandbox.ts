@@ -90,7 +90,7 @@ export class Sandbox {
   refresh(at?: number): void {
     const { swarm } = this.#original;
     this.#session.copy(this.#original, at === undefined ? swarm : swarm.at(replayUntil(swarm.world, at)));
-    this.#session.explanations = {};
+    this.#session.secrets.explanations = {};
   }
 
   /** The current copy. */

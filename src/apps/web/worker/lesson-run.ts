@@ -188,7 +188,7 @@ export class LessonRun {
 
   /** Ends the lesson, and keeps its branch. `lab explain` no longer withholds the cause of an exercise. */
   close(): void {
-    this.run.session.explanations.refusal = undefined;
+    this.run.session.secrets.explanations.refusal = undefined;
     this.run.isEnglish = false;
   }
 

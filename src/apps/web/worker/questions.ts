@@ -81,11 +81,12 @@ export class Questions {
           const asked = this.#branches.all[branch]?.run;
           if (asked === undefined) return { refused: { id: 'branch gone' } };
           const { session, swarm, past, now } = asked;
-          if (session.explanations.refusal !== undefined) return { refused: session.explanations.refusal };
+          if (session.secrets.explanations.refusal !== undefined)
+            return { refused: session.secrets.explanations.refusal };
           return await this.#why(at < now ? past.at(swarm.world, at) : swarm.world, subject);
         }
         case 'steps': {
-          const { refusal } = run.session.explanations;
+          const { refusal } = run.session.secrets.explanations;
           if (refusal !== undefined) return { refused: refusal };
           const { presentationOf } = await import('./steps.ts');
           return await presentationOf(this.#branches, question.entrySince);

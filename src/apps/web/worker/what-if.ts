@@ -37,7 +37,7 @@ function unplayedCopy(run: Run, at: number): Run {
       ? run.base
       : { kind: 'session', text: session.saveAt(at < run.now ? swarm.at(past.at(swarm.world, at)) : swarm) };
   const same = new Run(base);
-  same.session.explanations = run.session.explanations;
+  same.session.secrets.explanations = run.session.secrets.explanations;
   if (run.served !== undefined) same.timeline.recall(run.timeline.marks, at);
   return same;
 }

@@ -338,7 +338,7 @@ function savedPage(branches: readonly PageBranch[], shown: number): SavedPage {
 }
 
 function whyNoPlan({ base, saved, served, session }: Run): string | undefined {
-  if (session.explanations.refusal !== undefined)
+  if (session.secrets.explanations.refusal !== undefined)
     return 'it would show the hidden setup of the exercise: finish the exercise first';
   if (served === undefined && (base.kind === 'cluster' || saved?.hasAllLines)) return undefined;
   return 'the commands that have led to this world are not known, so it has no link and no plan: save it as a session';
