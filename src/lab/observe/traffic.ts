@@ -204,20 +204,15 @@ export function replyOf({ ending, time }: EndedRequest, to: string): Reply {
 
 /** What `curl --fail` 7.88 prints to standard error. */
 export function errorText(ending: RequestOutcome, to: string, milliseconds: number): string {
+  if (ending.kind === 'response')
+    return ending.status < 400 ? '' : `curl: (22) The requested URL returned error: ${ending.status}`;
+  if (ending.kind === 'closed') return 'curl: (52) Empty reply from server';
+  if (ending.kind === 'silent') return `curl: (28) Connection timed out after ${milliseconds} milliseconds`;
   const address = parseWebAddress(to);
   const [host = '', port = defaultPort] = address
     ? [address.host, address.port]
     : to.replace(/\/.*$/, '').split(':');
-  switch (ending.kind) {
-    case 'response':
-      return ending.status < 400 ? '' : `curl: (22) The requested URL returned error: ${ending.status}`;
-    case 'refused':
-      return `curl: (7) Failed to connect to ${host} port ${port} after ${milliseconds} ms: Couldn't connect to server`;
-    case 'closed':
-      return 'curl: (52) Empty reply from server';
-    case 'silent':
-      return `curl: (28) Connection timed out after ${milliseconds} milliseconds`;
-    case 'unknown':
-      return `curl: (6) Could not resolve host: ${host}`;
-  }
+  return ending.kind === 'unknown'
+    ? `curl: (6) Could not resolve host: ${host}`
+    : `curl: (7) Failed to connect to ${host} port ${port} after ${milliseconds} ms: Couldn't connect to server`;
 }

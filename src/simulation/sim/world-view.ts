@@ -104,7 +104,9 @@ export class WorldView<T extends WorldTypes> {
    * @param from the sending host. Without it, the result says whether traffic from all hosts is dropped
    */
   isClosed(host: string, port: string, from?: string): boolean {
-    return this.hostOf(host).closed.has(port) || !this.admits(this.firewallOf(host), host, port, from);
+    const { closed } = this.hostOf(host);
+    // The size comes first, because a lookup would hash the port's text for every request.
+    return (closed.size > 0 && closed.has(port)) || !this.admits(this.firewallOf(host), host, port, from);
   }
 
   /** The state of `host`, if it is up and `from` could ask for it at `port` now. */
