@@ -81,7 +81,7 @@ export const traffic: readonly Mutant[] = [
     id: 'S-150',
     title: 'service discovery works on the ingress network',
     file: `${network}/names.ts`,
-    anchor: 'task.networks.filter(({ networkId }) => networkId !== ingress)',
+    anchor: '[...task.networks].filter(({ networkId }) => networkId !== ingress)',
     replacement: '[...task.networks]',
     caughtIn: 'test/lab/api/names.test.ts',
   },
