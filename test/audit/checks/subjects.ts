@@ -228,8 +228,11 @@ const checks: Partial<Record<keyof Catalogue, Check>> = {
   lastUpdateRolledBack: hasUpdate('rollback_completed'),
   // Ports and requests.
   publishesPort: ([name, port], truth) =>
-    inSomeList(truth.serviceLists(), (rows) =>
-      rows.some((row) => row[0] === name && row[2]?.includes(`:${Number.parseInt(String(port), 10)}->`)),
+    // The leader of a later swarm lists none of the services, and may be the only leader that answers.
+    inSomeList(
+      truth.serviceLists().filter((rows) => rows.some(([each]) => each === 'db')),
+      (rows) =>
+        rows.some((row) => row[0] === name && row[2]?.includes(`:${Number.parseInt(String(port), 10)}->`)),
     ),
   notPublished: (_, truth) =>
     truth.hosts.some(truth.accepts) || !truth.hosts.some((host) => truth.answers(host).includes(true)),

@@ -3,6 +3,7 @@
 
 import { managerPortOf } from '../../../simulation/cluster/ports.ts';
 import { minute } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../draft.ts';
@@ -36,7 +37,7 @@ export function lastDisruption(
 }
 
 /**
- * Whether an earlier, larger cut that is still in force has already cut all links of `host` that `cut` does. For
+ * Whether an earlier cut that is still in force has already cut all links of `host` that `cut` does. For
  * example, isolating manager1 also separates it from worker1, which changes nothing if worker1 is already isolated.
  */
 function repeatsCut(
@@ -51,7 +52,8 @@ function repeatsCut(
     if (earlier.body.kind !== 'cut' && earlier.body.kind !== 'partition') return false;
     if (!record.isBefore(earlier.seq, cut.seq) || record.isNoOpFault(earlier)) return false;
     const known = linksOf(earlier.body, host);
-    return known.length > links.length && links.every((link) => known.includes(link)) && isInForce(earlier);
+    const isLargerOrSame = known.length > links.length || equalData(earlier.body, cut.body);
+    return isLargerOrSame && links.every((link) => known.includes(link)) && isInForce(earlier);
   });
 }
 
@@ -280,7 +282,13 @@ function isUndone(record: RunRecord, disruption: Event, host: string, seq: numbe
       !record.isBefore(seq, event.seq),
   );
   const cut = linksOf(disruption.body, host);
-  const restored = new Set(since.flatMap(({ body }) => (body.kind === 'mend' ? linksOf(body, host) : [])));
+  // The repair of an overlapping fault mends the shared links too, and then repeats this cut at the same moment.
+  const repeats = since.filter(({ body }) => equalData(body, disruption.body));
+  const mends = since.filter(
+    ({ body, at, seq }) =>
+      body.kind === 'mend' && !repeats.some((each) => each.at === at && record.isBefore(seq, each.seq)),
+  );
+  const restored = new Set(mends.flatMap(({ body }) => linksOf(body, host)));
   return (
     since.some((event) => undoes(record, event, disruption, host)) ||
     (cut.length > 0 && cut.every((link) => restored.has(link)))

@@ -41,12 +41,12 @@ export function withFaultsInForce(record: RunRecord, focus: Focus | undefined, d
   return faults.length === 0 ? draft : { ...draft, faults };
 }
 
-/** The fault that has taken the registry down, if the subject is a service in an update, which may need to pull. */
+/** The fault that has taken the registry down, if the subject is a service whose unfinished update may need to pull. */
 function registryOutageOf(record: RunRecord, focus: Focus | undefined, { chain }: Draft): readonly Event[] {
   const service = focus?.kind === 'service' ? record.state()?.findByName('service', focus.name) : undefined;
   const config = record.world.configOf(registryHost);
-  if (service?.updateStatus?.state !== 'updating' || config.role !== 'registry' || !config.state.down)
-    return [];
+  const isUnfinished = service?.updateStatus?.state.endsWith('completed') === false;
+  if (!isUnfinished || config.role !== 'registry' || !config.state.down) return [];
   const latest = [...record.registryOutages].slice(-1);
   return latest.flatMap((seq) =>
     chain.some(({ event, root }) => event === seq && root === 'fault') ? [] : record.eventOf(seq),

@@ -48,8 +48,9 @@ export function withHindsight(
   const dataLine = dataLinks.length > 0 ? msg('but', summary, msg('startedWithoutData')) : undefined;
   if (outage !== undefined) {
     const { start, end } = outage;
-    const causes = outageCauses(record, outage);
     const update = updateBehind(record, outage);
+    // What happened before the update can only have delayed the updater.
+    const causes = outageCauses(record, outage).filter(({ at }) => at >= (update[0]?.at ?? 0));
     const youCan = well.youCan ?? startupRemedy(record, service, outage);
     // Drop the chain's faults: the last task change can stem from a later fault that did not prolong the outage.
     const recovery = [...absence, ...well.chain.filter(({ root }) => root !== 'fault')];

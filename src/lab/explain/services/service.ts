@@ -274,7 +274,7 @@ function explainLeftover(
   record: RunRecord,
   name: string,
   summary: Message,
-  { task, machine }: Surplus,
+  { task, machine, isCutOff }: Surplus,
 ): Draft {
   const slot = record.taskName(task);
   const revived = explainRevived(record, task);
@@ -288,7 +288,7 @@ function explainLeftover(
   const youCan = reconnectRemedy(record, task);
   return {
     subject: name,
-    line: msg('because', summary, msg('oldContainerRuns', slot, machine, outage?.state === 'cut off')),
+    line: msg('because', summary, msg('oldContainerRuns', slot, machine, isCutOff)),
     chain: chainOf(causesOf(record, change)),
     ...(outage && {
       rule: docsRule('R-O20', msg('ruleDuplicateContainers')),

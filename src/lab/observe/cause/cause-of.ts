@@ -401,7 +401,8 @@ function surplusOf(
   if (task === undefined) return undefined;
   const { service, swarm } = scope;
   const machine = machineOf(scope, task);
-  const isCutOff = machineOutage(swarm, machine) === 'cut off';
+  const stop = stopOf(scope, slots, task);
+  const isCutOff = stop === undefined && machineOutage(swarm, machine) === 'cut off';
   const isStartFirst =
     isUpdating(service) && service.spec[rolloutOf(service)]?.order === 'start-first' && !isCutOff;
   const isRevived = [TaskState.Complete, TaskState.Failed, TaskState.Shutdown].some(
@@ -409,7 +410,6 @@ function surplusOf(
   );
   const ofManagers = isStartFirst ? 'start-first' : shouldRun(task) ? 'one slot' : 'given up';
   const why = isRevived ? 'revived' : ofManagers;
-  const stop = stopOf(scope, slots, task);
   return {
     kind: 'surplus',
     task,

@@ -147,6 +147,7 @@ export interface Surplus {
    * agent has reported that the task ended, but its container was started again.
    */
   readonly why: 'start-first' | 'given up' | 'one slot' | 'revived';
+  /** Whether a cut keeps the container running. False if its agent had begun to stop it before the cut. */
   readonly isCutOff: boolean;
   /** Set if the container has been sent its stop signal. `grace` is in microseconds. */
   readonly stop?: { readonly grace: number; readonly hasOutlastedWait: boolean };
