@@ -92,6 +92,16 @@ const cases: readonly Case[] = [
     says: /^(?!.*still runs on worker1, which is cut off)/s,
   },
   {
+    name: 'a repaired fault is no obstacle in the outage of the next fault',
+    frontEnd: 'report',
+    flags: pinned,
+    condition: 'responds',
+    limit: 60,
+    steps: ['closed-port worker1 at 0s for 8s', 'crash worker1 at 30s'],
+    checks: 'phase heartbeats',
+    says: /^(?!.*firewall).*until worker1 is back/s,
+  },
+  {
     name: 'no constraint is blamed for a release that cannot run anywhere',
     frontEnd: 'report',
     flags: { ...pinned, '--restart-delay': '20s' },

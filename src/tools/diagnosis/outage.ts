@@ -92,6 +92,8 @@ export async function wholeOutage(
     fault.duration === undefined ? Number.POSITIVE_INFINITY : beganAt + endOf(fault);
   const isRepairedBetween = (start: number, end: number): boolean =>
     reached.some((fault) => repairAt(fault) > start && repairAt(fault) <= end);
+  const isInjectedBetween = (start: number, end: number): boolean =>
+    reached.some((fault) => beganAt + fault.start > start && beganAt + fault.start <= end);
   /**
    * Follows the outage that begins at `start`, in a run without the repairs after `lastRepair`.
    * @param further the causes that were left after smaller repairs
@@ -127,12 +129,14 @@ export async function wholeOutage(
     const outage = await describe(followed, deadline, further);
     return followed && outage && { outage, readings: followed.readings, lastRepair };
   };
-  // A repair can interrupt an outage for a moment, as when a machine starts a task that has been replaced.
+  // A repair can interrupt an outage for a moment, as when a machine starts a task that has been replaced. If another
+  // fault comes in that moment, the second outage is a new one.
   const earlier = properties.results.findLast(({ text }) => text === failure.property)?.outages.at(-2);
   const wasInterrupted =
     earlier?.to !== undefined &&
     from - earlier.to < quietPeriod &&
-    isRepairedBetween(earlier.from, earlier.to);
+    isRepairedBetween(earlier.from, earlier.to) &&
+    !isInjectedBetween(earlier.to, from);
   const found =
     (wasInterrupted ? await follow(earlier.from, earlier.from) : undefined) ??
     (await follow(from, from)) ??
