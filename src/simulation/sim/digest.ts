@@ -52,7 +52,7 @@ export class Digest {
    */
   mixData(data: unknown, depth: number): void {
     if (typeof data === 'number') this.mix(data);
-    else if (typeof data === 'string') this.#mixWord(hashOfName(data));
+    else if (typeof data === 'string') this.#mixWord(hashText(data));
     else if (typeof data === 'boolean') this.#mixWord(data ? tags.true : tags.false);
     else if (typeof data === 'object' && data !== null) this.#mixContainer(data, depth);
     else this.#mixWord(tags.nullish);
@@ -100,21 +100,6 @@ export class Digest {
 /** Whether plain data is an object other than a list, a Map or a Set. */
 function isRecord(data: object): data is Readonly<Record<string, unknown>> {
   return !(Array.isArray(data) || data instanceof Map || data instanceof Set);
-}
-
-/** Most strings in events are a few kinds and host names, and looking one up is faster than hashing it again. */
-const knownHashes = new Map<string, number>();
-const maxKnownHashes = 4096;
-const maxNameLength = 20;
-
-function hashOfName(text: string): number {
-  if (text.length > maxNameLength) return hashText(text);
-  const known = knownHashes.get(text);
-  if (known !== undefined) return known;
-  if (knownHashes.size === maxKnownHashes) knownHashes.clear();
-  const hash = hashText(text);
-  knownHashes.set(text, hash);
-  return hash;
 }
 
 /** FNV-1a over UTF-16 code units. @param initial the hash of a preceding text, to continue it */

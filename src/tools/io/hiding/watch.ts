@@ -255,6 +255,8 @@ function hideKnownForms(text: string): void {
 }
 
 function hideCredentialsIn(text: string): void {
+  // Most words of a command are plain, and each form of a credential needs some other character.
+  if (/^[\w.-]*$/.test(text)) return;
   for (const { 0: password, index } of text.matchAll(urlPassword))
     hideCredential(password, [text.slice(text.lastIndexOf('//', index - 1), index)]);
   hideKnownForms(text);
