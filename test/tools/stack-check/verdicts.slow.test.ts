@@ -273,3 +273,17 @@ test('a full ingress network is not blamed on the services that came up', async 
   expect(result.findings).toMatchObject([{ name: 'network-full', service: 'second', cause: ['ports'] }]);
   expect(cell(result, 'first', 'deploy')?.findings).toEqual([]);
 });
+
+test('an update whose rollback pauses counts as paused, in its cell and in its finding', async () => {
+  const monitored =
+    'update_config: { failure_action: rollback, monitor: 3m }, rollback_config: { monitor: 3m }';
+  const result = await check(
+    `  web: { image: alpine:3, command: [sh, -c, 'sleep 100; exit 1'], deploy: { replicas: 2, ${monitored} } }`,
+    '',
+    only('new image'),
+  );
+  expect(cell(result, 'web', 'new image')?.update).toBe('paused');
+  expect(result.findings.map(({ breaks }) => breaks)).toEqual([
+    'the update of web pauses although the image works',
+  ]);
+});

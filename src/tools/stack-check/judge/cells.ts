@@ -63,8 +63,8 @@ function measurementsOf(subjects: readonly ServiceTrial[], isLost: boolean): Mea
 
 function updateEnd(state: UpdateState): NonNullable<Measurements['update']> {
   if (state === 'updating' || state === 'rollback_started') return 'never ended';
-  if (state.startsWith('rollback')) return 'rolled back';
-  return state === 'paused' ? 'paused' : 'completed';
+  if (state === 'rollback_completed') return 'rolled back';
+  return state === 'completed' ? 'completed' : 'paused';
 }
 
 /** The harm to a service, corrected for bind mounts, whose sources exist on every machine only in the trials. */

@@ -46,7 +46,7 @@ function incomplete(subject: ServiceTrial): Violation | undefined {
   const stuck = { name: 'update-stuck', concern: 'change' } as const;
   if (update === 'completed') return undefined;
   if (update !== 'updating') {
-    const breaks = msg('updateStops', service.name, update === 'paused');
+    const breaks = msg('updateStops', service.name, update?.endsWith('paused') === true);
     const lock = startsFirst(service) && !rejection ? dataLockOf(service) : undefined;
     if (lock !== undefined)
       return {
