@@ -110,7 +110,7 @@ interface Claim {
 function claimsOf(world: SwarmWorld, { subject, next = '' }: Explanation): readonly Claim[] {
   const start = world.now;
   const about = (sentence: string): string => `${subject}: ${sentence}`;
-  const timed = [...next.matchAll(/In (\d+\.\d) s, (.+?)\.(?= [A-Z]|$)/g)].map(
+  const timed = [...next.matchAll(/In (\d+\.\d) s, (.+?)\.(?= |$)/g)].map(
     ([text, seconds, clause = '']): Claim => {
       const [pattern, after, before] = changes.find(([each]) => each.test(clause)) ?? [];
       const words = pattern?.exec(clause)?.slice(1) ?? [];
