@@ -102,6 +102,15 @@ const cases: readonly Case[] = [
     says: /^(?!.*firewall).*until worker1 is back/s,
   },
   {
+    name: 'a cut of the only manager is listed beside the loss of a worker',
+    frontEnd: 'explain early',
+    flags: pinned,
+    asked: 35,
+    steps: ['crash worker1 at 30s for 100s', 'cut manager1 at 32s for 30s'],
+    checks: 'named repairs',
+    says: /Also in force:\n[^\n]*cuts off manager1/,
+  },
+  {
     name: 'no constraint is blamed for a release that cannot run anywhere',
     frontEnd: 'report',
     flags: { ...pinned, '--restart-delay': '20s' },

@@ -145,3 +145,12 @@ test('a task of a removed service', async () => {
   expect(await output('docker ps -aq')).toBe('');
   expect(explain('app.1').line).toMatch(/^app\.1 is gone: app was removed at 00:07\./);
 });
+
+test('a service has not converged while a removed machine still runs it', async () => {
+  const { explain, output } = await staged(
+    `${create} --mode global app:1; sleep 10; lab pause worker1; sleep 90
+    docker node rm --force worker1; sleep 30; lab resume worker1; sleep 30`,
+  );
+  expect(await output('ssh worker1 docker ps -q | wc -l')).toMatch(/^1\b/);
+  expect(explain('app').line).toMatch(/tasks: it also runs on worker1, unknown to the managers\.$/);
+});

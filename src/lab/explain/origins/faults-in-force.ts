@@ -60,10 +60,12 @@ function registryOutageOf(record: RunRecord, focus: Focus | undefined, { chain }
 function machinesOf(
   record: RunRecord,
   focus: Focus | undefined,
-  { line, chain, nodes = [] }: Draft,
+  { line, chain, nodes = [], isWell }: Draft,
 ): ReadonlySet<string> {
   const sentences = [line, ...chain.map(({ sentence }) => sentence)];
   const needsManagers = focus !== undefined && focus.kind !== 'container' && !hasQuorumLeader(record);
+  // The only manager keeps its quorum when it is cut off, but it cannot start a task on a worker.
+  const needsOnlyManager = focus?.kind === 'service' && !isWell && managersOf(record).length === 1;
   return new Set([
     ...(focus?.hosts ?? []),
     ...sentences.flatMap(argumentsOf),
@@ -71,7 +73,7 @@ function machinesOf(
     ...chain.map(({ actor }) => actor),
     ...chain.flatMap(({ event }) => record.lastEvent(event, () => true)?.to ?? []),
     ...(nodes.some(({ chosen }) => chosen) ? [] : nodes.map(({ node }) => node)),
-    ...(needsManagers || focus?.kind === 'leader' ? managersOf(record) : []),
+    ...(needsManagers || needsOnlyManager || focus?.kind === 'leader' ? managersOf(record) : []),
   ]);
 }
 

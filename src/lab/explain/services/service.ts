@@ -7,7 +7,13 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import type { ServiceCause, Shortfall, Surplus } from '../../observe/cause/cause.ts';
-import { causeOf, closedPortOfService, isBlocked, serviceCause } from '../../observe/cause/cause-of.ts';
+import {
+  causeOf,
+  closedPortOfService,
+  isBlocked,
+  serviceCause,
+  strayContainers,
+} from '../../observe/cause/cause-of.ts';
 import { lossFacts, noRollbackFact, serviceFacts, settingFact } from '../../observe/cause/facts.ts';
 import { releaseFailure } from '../../observe/cause/no-rollback.ts';
 import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/cause/slots.ts';
@@ -31,7 +37,7 @@ import { causesOf } from '../origins/causes.ts';
 import { originsOf, withOrigins } from '../origins/fact-origins.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
-import { fitLine, quantity, repeats } from '../phrases.ts';
+import { fitLine, list, quantity, repeats } from '../phrases.ts';
 import { explainGlobalService } from '../placement/global-service.ts';
 import { lostNodeOf } from '../placement/lost-node.ts';
 import { explainLeader } from '../raft/election.ts';
@@ -161,6 +167,11 @@ function explainTasks(record: RunRecord, service: Service): Draft {
   if (refusal?.kind === 'not serving' && ['loopback', 'errors', 'hangs'].includes(refusal.how)) {
     const { clause, line } = causeText(refusal);
     return { ...present, line: fitLine(msg('but', summary, clause), line), isNoteworthy: true };
+  }
+  const strays = present.line.id === 'converged' ? strayContainers(scope) : [];
+  if (strays.length > 0) {
+    const clause = msg('runsUnknownContainer', list([...new Set(strays.map(({ machine }) => machine))], 2));
+    return { ...present, line: msg('because', summary, clause), isNoteworthy: true };
   }
   if (present.isWell) return withHindsight(record, cause, summary, present, volumeLinks(record, running));
   // A task that its machine keeps killing also runs briefly, so look for a mistake even though all slots are filled.

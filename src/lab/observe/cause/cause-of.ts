@@ -24,7 +24,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
 import { unmountedPath } from '../data/mounts.ts';
 import { isUpdating, rolloutOf } from '../quiescence.ts';
-import { isHealthy, runningContainersOn } from '../running.ts';
+import { isHealthy, type RunningContainer, runningContainersOn } from '../running.ts';
 import type {
   Cause,
   Loss,
@@ -160,7 +160,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1, hop }: Q
   const wanted = isJob(service.spec.mode) ? 0 : desiredTaskCount(state, service);
   const count: ServiceCount = {
     service,
-    running: containers.filter(isHealthy).length + countStrays(scope),
+    running: containers.filter(isHealthy).length + strayContainers(scope).length,
     wanted,
     ...(about === 'requests' && { hasWindow: true }),
     noRollback: whyNoRollback(scope, slots),
@@ -374,14 +374,18 @@ function unfinishedJob(scope: ServiceScope, slots: readonly Slot[]): Shortfall |
   return { kind: 'shortfall', tasks: [task], names: namesOf(scope, [task]), ...why };
 }
 
-/** Counts the service's healthy containers whose node or task the managers do not know, as after a forced new cluster. */
-function countStrays({ swarm: { world }, state, service }: ServiceScope): number {
+/** The service's healthy containers whose node or task the managers do not know, as after a forced new cluster. */
+export function strayContainers({
+  swarm: { world },
+  state,
+  service,
+}: ServiceScope): readonly RunningContainer[] {
   const members = new Set(state.list('node').map(({ description }) => description?.hostname));
   return world
     .hostNames()
     .flatMap((host) => runningContainersOn(world, host))
     .filter((each) => each.isHealthy && each.task.serviceId === service.id)
-    .filter(({ machine, task }) => !members.has(machine) || state.get('task', task.id) === undefined).length;
+    .filter(({ machine, task }) => !members.has(machine) || state.get('task', task.id) === undefined);
 }
 
 function namesOf(scope: ServiceScope, tasks: readonly Task[]): readonly string[] {

@@ -47,6 +47,7 @@ export const services = {
     `${service} has no digest, and the tag ${image} now means another image than at first. A rollback keeps the tag.`,
   serviceSummary: (service: string, running: number, desired: number) =>
     `${service} runs ${running} of ${desired} tasks`,
+  runsUnknownContainer: (nodes: string) => `it also runs on ${nodes}, unknown to the managers`,
   oldContainerRuns: (task: string, node: string, isCutOff: boolean) =>
     `the old ${task} ${isCutOff ? `still runs on ${node}, which is cut off` : `has not stopped yet on ${node}`}`,
   tasksAwaitAllocator: (n: number) => `${n === 1 ? 'waits' : 'wait'} for the allocator`,

@@ -45,6 +45,7 @@ export const services: typeof english = {
     running > desired
       ? zh`${service} 应有 ${desired} 个任务，实际有 ${running} 个在运行`
       : zh`${service} 的 ${desired} 个任务中有 ${running} 个在运行`,
+  runsUnknownContainer: (nodes) => zh`它还在 ${nodes} 上运行，而管理节点并不知道`,
   oldContainerRuns: (task, node, isCutOff) =>
     isCutOff ? zh`旧的 ${task} 仍在被隔断的 ${node} 上运行` : zh`${node} 上旧的 ${task} 还没有停止`,
   tasksAwaitAllocator: () => '在等待分配器',
