@@ -1,6 +1,6 @@
 // The last release, and the differences from it that are intended. After a release, name its commit and empty the tables.
 
-export const lastRelease = '3ca51a8e';
+export const lastRelease = '9d9c88fd';
 
 /** The removed names that its examples use, with their replacements from the list in docs/upgrading.md. */
 export const renames: Readonly<Record<string, string>> = {};
