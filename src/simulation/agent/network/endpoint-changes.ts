@@ -13,7 +13,7 @@ interface EndpointChange {
 }
 
 export interface Difference {
-  /** Removals first. Standalone containers have no balancer and are left out. */
+  /** Removals first. Endpoints without a service have no balancer, and are left out. */
   readonly changes: readonly EndpointChange[];
   /** The keys of the balancers for which the host now has its first endpoint. */
   readonly gained: readonly string[];
@@ -65,11 +65,11 @@ function compare(before: Endpoints, after: Endpoints): readonly EndpointChange[]
   while (head < shorter && isUnchanged(before[head], after[head])) head += 1;
   let tail = 0;
   while (head + tail < shorter && isUnchanged(before.at(-1 - tail), after.at(-1 - tail))) tail += 1;
-  const old = before.slice(head, before.length - tail);
-  const current = after.slice(head, after.length - tail);
+  const old = before.slice(head, before.length - tail).filter(hasService);
+  const current = after.slice(head, after.length - tail).filter(hasService);
   const changes: EndpointChange[] = [];
   const add = (kind: EndpointChange['kind'], endpoint: ServiceEndpoint): void => {
-    if (endpoint.serviceId !== '') changes.push({ kind, endpoint, key: balancerKey(endpoint) });
+    changes.push({ kind, endpoint, key: balancerKey(endpoint) });
   };
   const stays = memberOf(current);
   for (const endpoint of old) if (!stays(endpoint)) add('removed', endpoint);
@@ -79,6 +79,10 @@ function compare(before: Endpoints, after: Endpoints): readonly EndpointChange[]
     else if (!isKnown(endpoint)) add('added', endpoint);
   }
   return changes;
+}
+
+function hasService({ serviceId }: ServiceEndpoint): boolean {
+  return serviceId !== '';
 }
 
 function isUnchanged(a: ServiceEndpoint | undefined, b: ServiceEndpoint | undefined): boolean {

@@ -1,5 +1,5 @@
-// The service endpoints of a node's containers. A container has them from when its task is running until it
-// exits.
+// The service endpoints of a node's containers. A container has its addresses from when it runs until it exits.
+// It gets its names and its place in the load balancers when its task is running (R-N31).
 
 import { joinedNetworks } from '../../model/networking/network.ts';
 import type { ServiceEndpoint } from '../../model/networking/traffic.ts';
@@ -32,8 +32,8 @@ export function localEndpoints(
     const first = at;
     while (remaining[at]?.taskId === task.id) at += 1;
     const container = containerOfTask(state, task);
-    if (container === undefined || !isBound(task, container)) continue;
-    const isKnown = at > first && isCurrent(remaining[first], container);
+    if (container === undefined || !hasAddresses(task, container)) continue;
+    const isKnown = at > first && isCurrent(remaining[first], task, container);
     endpoints.push(...(isKnown ? remaining.slice(first, at) : endpointsOf(task, container)));
   }
   return endpoints;
@@ -46,32 +46,36 @@ export function endpointsAreCurrent(state: AgentState, endpoints: readonly Servi
   let at = 0;
   for (const { task } of state.tasks.values()) {
     const container = containerOfTask(state, task);
-    if (container === undefined || !isBound(task, container)) continue;
+    if (container === undefined || !hasAddresses(task, container)) continue;
     if (endpoints[at]?.taskId !== task.id) return false;
-    for (; endpoints[at]?.taskId === task.id; at += 1) if (!isCurrent(endpoints[at], container)) return false;
+    for (; endpoints[at]?.taskId === task.id; at += 1)
+      if (!isCurrent(endpoints[at], task, container)) return false;
   }
   return at === endpoints.length;
 }
 
-/** Only `disabled` and the name of a standalone container can change. */
-function isCurrent(endpoint: ServiceEndpoint | undefined, container: Container): boolean {
+/** An endpoint changes only together with `disabled`, or with the name of a standalone container. */
+function isCurrent(endpoint: ServiceEndpoint | undefined, task: Task, container: Container): boolean {
   return (
-    endpoint?.disabled === isDisabled(container) &&
-    (endpoint.serviceId !== '' || endpoint.taskName === container.config.name)
+    endpoint?.disabled === isDisabled(task, container) &&
+    (task.spec.attachment === undefined || endpoint.taskName === container.config.name)
+  );
+}
+
+function hasAddresses({ spec, status }: Task, { networked, phase }: Container): boolean {
+  if (!networked || phase !== 'running') return false;
+  return (
+    status.state === TaskState.Running ||
+    (status.state === TaskState.Starting && spec.attachment === undefined)
   );
 }
 
 /**
- * An endpoint is bound once the task is running, which with a health check means healthy (R-O8), until the
- * container exits.
+ * An endpoint is enabled once the task is running, which with a health check means healthy (R-O8). It is disabled again
+ * before its container gets the stop signal, so that peers drain it (R-O7, R-N6).
  */
-function isBound(task: Task, { networked, phase }: Container): boolean {
-  return networked && phase === 'running' && task.status.state === TaskState.Running;
-}
-
-/** An endpoint is disabled before its container gets the stop signal, so that peers drain it (R-O7, R-N6). */
-function isDisabled({ stopping }: Container): boolean {
-  return stopping !== undefined;
+function isDisabled({ status }: Task, { stopping }: Container): boolean {
+  return status.state !== TaskState.Running || stopping !== undefined;
 }
 
 /** The container that a task runs or, for a network attachment, holds the address of. */
@@ -120,6 +124,7 @@ function endpointsOf(task: Task, container: Container): readonly ServiceEndpoint
     const attached = container.networks.filter((each) => each.attachmentId === task.id && !isOnMachine(each));
     return attached.flatMap((network) => standaloneEndpoint(container, network));
   }
+  if (task.status.state !== TaskState.Running) return addressesOnly(task);
   const { endpoint, serviceAnnotations } = task;
   return joinedNetworks(task).flatMap(({ networkId, name = '', addresses, aliases }) => {
     const [address] = addresses;
@@ -136,7 +141,7 @@ function endpointsOf(task: Task, container: Container): readonly ServiceEndpoint
         networkName: name,
         address: withoutPrefix(address),
         names: [fullTaskName(task), container.id.slice(0, 12), container.hostname],
-        disabled: isDisabled(container),
+        disabled: isDisabled(task, container),
         virtualIp: withoutPrefix(virtualIp),
         aliases,
         ports: ports
@@ -145,6 +150,26 @@ function endpointsOf(task: Task, container: Container): readonly ServiceEndpoint
       },
     ];
   });
+}
+
+/** The endpoints of a task that is not healthy yet. They belong to no service, so no name or balancer leads to them. */
+function addressesOnly(task: Task): readonly ServiceEndpoint[] {
+  return joinedNetworks(task).flatMap(({ networkId, name = '', addresses }) =>
+    addresses.slice(0, 1).map((address) => ({
+      taskId: task.id,
+      taskName: taskName(task),
+      serviceId: '',
+      serviceName: '',
+      networkId,
+      networkName: name,
+      address: withoutPrefix(address),
+      names: [],
+      disabled: true,
+      virtualIp: '',
+      aliases: [],
+      ports: [],
+    })),
+  );
 }
 
 /** The ingress network: a task that publishes ports there is attached to it first (R-A8). */
