@@ -81,7 +81,7 @@ const later = {
   },
 };
 
-describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21])('format %i', (format) => {
+describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22])('format %i', (format) => {
   test.each(tierItems(Object.entries(later)))('%s', inBothTiers, (name, expected) => {
     const session = open(releasedSession(format, name));
     session.swarm.advance(cases(1, 10) * minute);
@@ -105,6 +105,12 @@ test('updates of format 12 continue from each phase, and keep their monitoring p
   // Release 0.9.0 continues in this way.
   expect(statesAfter('35s')).toEqual(['updating', 'updating', 'completed', 'rollback_completed', 'updating']);
   expect(statesAfter('2m')).toEqual(['completed', 'completed', 'completed', 'rollback_completed', 'paused']);
+});
+
+test('a node of format 21 that was cut off while a request waited for its first sync serves requests after the repair', () => {
+  const session = open(releasedSession(21, 'initial-sync'));
+  for (const line of ['lab wait 2s', 'lab heal', 'lab wait 5s']) type(session, line);
+  expect(new Lab(session).request('worker2:8080').error).toBe('');
 });
 
 test('a machine of format 1 has its images, by all that they are known by', () => {

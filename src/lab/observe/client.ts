@@ -8,6 +8,7 @@ import { second } from '../../simulation/model/duration.ts';
 import type { ProbeMark } from '../../simulation/model/networking/probe.ts';
 import type { Hop, HttpRequest } from '../../simulation/model/networking/traffic.ts';
 import type { PortConfig } from '../../simulation/model/spec.ts';
+import { hasLostEntry } from './default-balancer.ts';
 import type { RecordedRequest } from './outages/recorder.ts';
 import { ContainerTracker, isBackgroundTraffic } from './running.ts';
 
@@ -18,6 +19,8 @@ export interface Route {
   readonly from: string;
   readonly target: Target;
   readonly probe?: ProbeMark;
+  /** Set if the default load balancer has chosen the target, because its port took connections. */
+  readonly wasOpen?: true | undefined;
 }
 
 /** A request from outside the swarm to a published port of a machine. */
@@ -210,18 +213,22 @@ export class RequestClient {
   #advance(stream: number, hop: Hop): void {
     for (const { open } of this.state.pending) {
       const route = open.get(stream);
-      if (route !== undefined) open.set(stream, { from: route.from, target: route.target, hop });
+      if (route !== undefined) open.set(stream, { ...route, hop });
     }
   }
 
   #end(stream: number, ending: RequestOutcome, time: number): void {
     const batch = this.state.pending.find(({ open }) => open.has(stream));
     if (batch === undefined) return;
-    const { target, hop } = batch.open.get(stream) ?? {};
-    if (isFailedRequest(ending)) batch.failure ??= { target, ending, time, ...(hop && { hop }) };
-    else batch.hasSuccess = true;
+    const route = batch.open.get(stream);
+    const { target, hop } = route ?? {};
     batch.open.delete(stream);
     this.#open.byRequest.delete(stream);
+    if (!isFailedRequest(ending)) batch.hasSuccess = true;
+    else if (!(route && hasLostEntry(this.#swarm, route)))
+      batch.failure ??= { target, ending, time, ...(hop && { hop }) };
+    else if (batch.open.size === 0 && batch.failure === undefined && !batch.hasSuccess)
+      this.state.pending.splice(this.state.pending.indexOf(batch), 1);
     this.#report();
   }
 

@@ -13,13 +13,8 @@ import {
   probedTask,
 } from '../../simulation/agent/network/balancers.ts';
 import { membersOf } from '../../simulation/agent/network/dependencies.ts';
-import {
-  findByAddress,
-  hostOf,
-  isShadowed,
-  networkForProbe,
-  targetPort,
-} from '../../simulation/agent/network/forward.ts';
+import { findByAddress, hostOf, isShadowed, targetPort } from '../../simulation/agent/network/forward.ts';
+import { networkOfPort } from '../../simulation/agent/network/mesh-ports.ts';
 import { networkOfAddress, resolveName } from '../../simulation/agent/network/names.ts';
 import { fixedAddressOf } from '../../simulation/agent/network/outgoing.ts';
 import { maxCallDepth } from '../../simulation/agent/network/query-ids.ts';
@@ -29,8 +24,8 @@ import { findByHostPort } from '../../simulation/agent/ports.ts';
 import { healthyBackends } from '../../simulation/agent/proxy/health.ts';
 import { routeFor } from '../../simulation/agent/proxy/requests.ts';
 import type { AgentState } from '../../simulation/agent/state.ts';
-import { gossipingAgentOf } from '../../simulation/cluster/agent-context.ts';
-import { espPort, gossipSyncPort, overlayPortOf, receivesEsp } from '../../simulation/cluster/ports.ts';
+import { peerContextOf } from '../../simulation/cluster/agent-context.ts';
+import { espPort, overlayPortOf, receivesEsp } from '../../simulation/cluster/ports.ts';
 import type { Target } from '../../simulation/cluster/traffic/requests.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { millisecond } from '../../simulation/model/duration.ts';
@@ -108,9 +103,7 @@ class RouteWalk {
     // If an overlay's subnet contains the sender's address, the response is routed into it and lost (R-N20).
     const hidesSender = (attachment: string | undefined): boolean =>
       isShadowed(node, { client: sender.addr, route: [from] }, attachment);
-    const peekAgent = (peer: string): AgentState | undefined =>
-      gossipingAgentOf(world.peek(host, peer, gossipSyncPort));
-    const mesh = { host, hosts: () => world.hostNames(), peekAgent };
+    const mesh = peerContextOf(world, host);
     const container = findByHostPort(mesh, agent, port, 'tcp', /* isLocalClient */ false);
     if (container !== undefined) {
       const isHidden = container.networks.some(({ addresses }) => hidesSender(addresses[0]));
@@ -119,7 +112,8 @@ class RouteWalk {
         : this.#serve(node, container, { ...request, port: targetPort(container, port, 'tcp') });
     }
     if (hidesSender(agent.network.ingressAddress)) return undefined;
-    const network = networkForProbe(mesh, agent, port, 'tcp');
+    const network = networkOfPort(mesh, agent, port, 'tcp');
+    if (network === undefined) return { kind: 'refused' };
     const balancer = balancerOfPort(network, port, 'tcp');
     return this.#balance(node, network, balancer, {
       ...request,

@@ -1,9 +1,7 @@
 // Computes the routes of requests to a service or an address: from a service's containers, through load balancers, or
 // through the machines that an ideal load balancer would choose.
 
-import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import type { LoadBalancerConfig } from '../../simulation/cluster/traffic/load-balancer.ts';
 import { type HttpRequest, unloggedRequest } from '../../simulation/model/networking/traffic.ts';
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
@@ -12,6 +10,7 @@ import { TaskState } from '../../simulation/model/state.ts';
 import { type RouteFacts, siteAt, sitesOf, tcpPortsOf, unknownAddressText, withNeeds } from './addresses.ts';
 import { areLinked } from './blockers.ts';
 import { publishedRoute, type Route } from './client.ts';
+import { connectedMachines, testedMachines } from './default-balancer.ts';
 import { ContainerTracker, type RunningContainer, runningContainersOn } from './running.ts';
 
 /** How requests reach a service. */
@@ -46,7 +45,7 @@ export interface Routes {
   readonly problem?: string;
   /** The number of machines that take requests. */
   readonly machines: number;
-  /** Set if the client skips a lost machine immediately, which no real load balancer can do. */
+  /** Set for the default load balancer. It skips the routes whose port takes no connections (`openRoute`). */
   readonly isIdeal?: true;
 }
 
@@ -120,18 +119,13 @@ export function routesOf(path: RequestPath, entrance: Entrance | undefined, swar
   }
   if (via !== undefined)
     return none(`no load balancer ${via} has port ${port.publishedPort} among its backends`);
-  const usable = withoutCutOff(usableMachines(service, port, swarm), entrance, swarm);
+  const usable = connectedMachines(entrance, port, swarm);
   const hosts = usable.length > 0 ? usable : testedMachines(swarm);
   return {
     routes: hosts.map((host) => publishedRoute(host, port, http)),
     machines: usable.length,
     isIdeal: true,
   };
-}
-
-/** The machines of the swarm under test. Another swarm may publish the same port, but its answers are irrelevant. */
-function testedMachines({ machines, world }: Swarm): readonly string[] {
-  return machines.map(({ name }) => name).filter((name) => !isInOtherSwarm(world, name));
 }
 
 function none(problem: string): Routes {
@@ -178,34 +172,4 @@ function balancersOf({ world }: Swarm, port: number): readonly (readonly [string
       ? [[name, config] as const]
       : [];
   });
-}
-
-/**
- * The machines that would pass a health check: they are in a swarm, the client reaches them, and they reach a container
- * of the service. What the managers believe does not count. A host-mode port is open only where a container runs.
- */
-function usableMachines(service: string, { publishMode }: PortConfig, swarm: Swarm): readonly string[] {
-  const { world } = swarm;
-  const hosts = new Set(
-    ContainerTracker.of(swarm)
-      .list(service)
-      .map(({ machine }) => machine),
-  );
-  const serves = (name: string): boolean =>
-    hosts.has(name) ||
-    (publishMode !== 'host' && (hosts.size === 0 || [...hosts].some((host) => areLinked(world, name, host))));
-  return testedMachines(swarm)
-    .filter((name) => swarm.memoryOf(name)?.agent !== undefined && !world.isPaused(name))
-    .filter((name) => areLinked(world, clientName, name) && serves(name));
-}
-
-/** Keeps the machines that reach the most of the service and its dependencies. Others would fail a health check. */
-function withoutCutOff(machines: readonly string[], { service }: Entrance, swarm: Swarm): readonly string[] {
-  const { world } = swarm;
-  if (!world.hasCutLink()) return machines;
-  const tiers = withNeeds(swarm, [service]).map((name) => ContainerTracker.of(swarm).list(name));
-  const reachedBy = (name: string): number =>
-    tiers.filter((tier) => tier.some(({ machine }) => areLinked(world, name, machine))).length;
-  const most = Math.max(...machines.map(reachedBy));
-  return machines.filter((name) => reachedBy(name) === most);
 }

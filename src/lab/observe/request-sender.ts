@@ -12,6 +12,7 @@ import { failureWith, ScenarioFailure } from '../base/failure.ts';
 import { boolean, duration, number, options, type Shape, text, time, webAddress } from '../base/validate.ts';
 import { containersOn } from '../observe/views.ts';
 import { unknownAddressText } from './addresses.ts';
+import { openRoute } from './default-balancer.ts';
 import { entranceOf, requestTo, routesOf } from './request-routes.ts';
 import { defaultPort, type EndedRequest, type Reply, replyOf, Traffic } from './traffic.ts';
 
@@ -213,7 +214,8 @@ export class RequestSender {
       (entrance === undefined && machineNamed(swarm.world, address.host) !== undefined);
     if (entrance === undefined && !isMachine)
       throw withFact(new ScenarioFailure(unknownAddressText(swarm, to)), { kind: 'no route', name: to });
-    const first = isMachine ? undefined : routesOf(path, entrance, swarm).routes[0]?.target;
+    const routes = isMachine ? [] : routesOf(path, entrance, swarm).routes;
+    const first = entrance && openRoute(swarm, entrance.entry, routes, 0)?.target;
     const { host, port } =
       first?.kind === 'port'
         ? first

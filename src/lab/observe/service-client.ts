@@ -10,6 +10,7 @@ import { equalData } from '../../simulation/model/equal.ts';
 import { sharedAmong } from '../../simulation/model/networking/probe.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Batch, type ClientState, RequestClient, type Route } from './client.ts';
+import { openRoute } from './default-balancer.ts';
 import { maxFailureGap } from './outages/recorder.ts';
 import { type Forecast, forecastOf } from './request-forecast.ts';
 import {
@@ -20,7 +21,7 @@ import {
   routesOf,
   servicesBehind,
 } from './request-routes.ts';
-import { ContainerTracker } from './running.ts';
+import { ContainerTracker, isServing } from './running.ts';
 
 /**
  * - `steady`: one request per second.
@@ -33,6 +34,8 @@ export type Pace = 'steady' | 'outages' | 'lossless' | 'all machines';
 
 /** The interval of `lab load`. */
 export const fastInterval = 100 * millisecond;
+/** The time in which gossip tells every machine of a new container. */
+export const gossipTime = second;
 const maxMachinesPerBatch = 20;
 /** In a large swarm, the pace `outages` sends up to this many requests in each fast interval. */
 const maxRequestsPerPoll = 4;
@@ -179,11 +182,35 @@ export class ServiceClient {
     if (routes.length === 0) this.#client.send([]);
     else if (this.#pace === 'all machines') {
       const length = Math.min(maxMachinesPerBatch, Math.max(routes.length, spread.machines));
-      this.#client.send(Array.from({ length }, (_, i) => probedRoute(routes, tick * length + i)));
+      this.#client.send(Array.from({ length }, (_, i) => this.#probedRoute(routes, tick * length + i)));
     } else {
       const length = isFast ? this.#requestsPerPoll(spread) : 1;
-      for (let i = 0; i < length; i++) this.#sendOrRepeat(probedRoute(routes, tick * length + i));
+      for (let i = 0; i < length; i++) this.#sendOrRepeat(this.#probedRoute(routes, tick * length + i));
     }
+  }
+
+  /** The route of the request with this number. There must be a route. */
+  #probedRoute(routes: readonly Route[], serial: number): Required<Route> {
+    const { entrance, spread } = this.#state;
+    const turn = serial % routes.length;
+    const skipsClosed = spread.isIdeal && entrance !== undefined && !this.#awaitsGossip(entrance);
+    const route = skipsClosed ? openRoute(this.#swarm, entrance.entry, routes, turn) : routes[turn];
+    assert(route !== undefined, 'a request has a route');
+    return {
+      from: route.from,
+      target: route.target,
+      probe: sharedAmong(routes.length, { serial, turn: serial }),
+      wasOpen: route.wasOpen,
+    };
+  }
+
+  /** A script that has waited for a new service may ask any machine next, so the wait lasts until gossip has told them all. */
+  #awaitsGossip({ entry }: Entrance): boolean {
+    if (this.#pace !== 'all machines') return false;
+    const since = this.#swarm.world.now - gossipTime;
+    return !ContainerTracker.of(this.#swarm)
+      .list(entry)
+      .some((each) => isServing(each) && each.task.status.timestamp <= since);
   }
 
   /** Enough to retry each machine and container pair within `maxFailureGap`, so that its failures form one outage. */
@@ -232,15 +259,4 @@ export class ServiceClient {
     this.#routes = { routes, version };
     return routes;
   }
-}
-
-/** The route of the request with this number. There must be a route. */
-function probedRoute(routes: readonly Route[], serial: number): Required<Route> {
-  const route = routes[serial % routes.length];
-  assert(route !== undefined, 'a request has a route');
-  return {
-    from: route.from,
-    target: route.target,
-    probe: sharedAmong(routes.length, { serial, turn: serial }),
-  };
 }

@@ -63,7 +63,24 @@ export const migrations: readonly Migration[] = [
   },
   // Format 21 only adds: settings, and the playground's files, logins and pause.
   () => {},
+  dropInitialSyncs,
 ];
+
+/**
+ * In format 22, a node's first requests no longer wait for a sync with its peers, so the events of such a sync go. The
+ * client of a request that was waiting retransmits it.
+ */
+function dropInitialSyncs(session: Fields): void {
+  const memory = fieldsOf(fieldsOf(fieldsOf(session, 'swarm'), 'world'), 'memory');
+  const isKept = (event: Fields): boolean => {
+    const { kind, what } = fieldsOf(event, 'body');
+    return kind !== 'gossip.recall' && what !== 'recall' && what !== 'introduction';
+  };
+  memory.queue = rowsOf(memory, 'queue').filter(isKept);
+  memory.resumed = rowsOf(memory, 'resumed').filter(isKept);
+  for (const program of rowsOf(memory, 'programs'))
+    program.backlog = rowsOf(program, 'backlog').filter(isKept);
+}
 
 /** Format 19 adds three races. An earlier session has taken their harmless sides, and so must a plan of its commands. */
 function keepNewRacesHarmless(session: Fields): void {

@@ -57,10 +57,6 @@ export type NetworkTimer =
   | { readonly what: 'given-up'; readonly host: string }
   /** No peer has replied to this node's join sync. */
   | { readonly what: 'join' }
-  /** No manager has replied to the initial gossip sync. */
-  | { readonly what: 'recall' }
-  /** Requests have waited too long for the initial gossip sync. */
-  | { readonly what: 'introduction' }
   /** A container has finished processing a request. */
   | { readonly what: 'served'; readonly key: string }
   /** A program that has started calls its dependencies. */

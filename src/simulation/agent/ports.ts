@@ -11,7 +11,8 @@ import { bridgeOf } from './bridge.ts';
 import type { PortBinding } from './config.ts';
 import { type Container, isStandalone, isUp } from './container.ts';
 import type { AgentContext } from './context.ts';
-import { type MeshContext, meshBalancer } from './network/mesh-ports.ts';
+import type { PeerContext } from './network/informed-peers.ts';
+import { meshBalancer } from './network/mesh-ports.ts';
 import type { AgentState } from './state.ts';
 
 /** The range from which the daemon picks a port for a container that asks for any. */
@@ -159,7 +160,7 @@ function endpointError(container: Container, reason: string): string {
  * only local clients. No container gets the requests for a port that the routing mesh holds (R-N28).
  */
 export function findByHostPort(
-  context: MeshContext,
+  context: PeerContext,
   state: AgentState,
   port: number,
   protocol: PortBinding['protocol'],

@@ -11,6 +11,7 @@ import { requestPendingAttachments } from './attachments.ts';
 import { sendCall } from './calls.ts';
 import type { AgentContext } from './context.ts';
 import { publishLogs } from './logs.ts';
+import { catchUpAsManager } from './network/initial-sync.ts';
 import { nodeChanged } from './network/network.ts';
 import { chooseManager, knownManagers, penalizeManager, updateManagers } from './remotes.ts';
 import { abandonReport, queueAllReports } from './reports.ts';
@@ -257,6 +258,7 @@ function handleSessionMessage(
   const known = knownManagers(state);
   if (!equalData(listed, known)) context.save('managers', { kind: 'managers', managers: known });
   nodeChanged(state, node, networks, dataPathPort);
+  catchUpAsManager(context, state);
   context.onNodeUpdate(node);
 }
 

@@ -4,6 +4,7 @@ import type { AgentContext, AgentNote, AgentRecord, AgentTimer } from '../agent/
 import { standalonePrefix } from '../agent/container.ts';
 import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/local-images.ts';
 import type { MountFiles } from '../agent/mounts.ts';
+import type { PeerContext } from '../agent/network/informed-peers.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
 import type { AgentState, RemoteLeader } from '../agent/state.ts';
 import { holdsCalls, sendToAddress } from '../manager/peers.ts';
@@ -25,7 +26,7 @@ import { storeImage } from './daemon/images.ts';
 import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
 import { listenPort } from './membership/listen.ts';
 import { gossipSyncPort } from './ports.ts';
-import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
+import type { Identity, NodeConfig, NodeMemory, SwarmTypes, SwarmWorld } from './types.ts';
 
 /** The directory of the agent's database on disk: one file per key. */
 export const agentPrefix = 'agent/';
@@ -54,8 +55,17 @@ function withLife(timer: AgentTimer, life: number): AgentTimer & { readonly life
 }
 
 /** The agent of a node that takes part in gossip. Undefined if the daemon was killed, because its records go stale. */
-export function gossipingAgentOf(state: SwarmTypes['state'] | undefined): AgentState | undefined {
+function gossipingAgentOf(state: SwarmTypes['state'] | undefined): AgentState | undefined {
   return state?.role === 'node' && state.shutdown?.signal !== 'KILL' ? state.agent : undefined;
+}
+
+/** What a node sees of its peers, for an observer that asks how the node would route a request. */
+export function peerContextOf(world: SwarmWorld, host: string): PeerContext {
+  return {
+    host,
+    hosts: () => world.hostNames(),
+    peekAgent: (peer) => gossipingAgentOf(world.peek(host, peer, gossipSyncPort)),
+  };
 }
 
 /** Receives the swarm's record of this node from the agent's session. */

@@ -103,6 +103,7 @@ export function resume(context: NodeContext, config: NodeConfig, memory: NodeMem
   }
   resumeAgent(context, config, memory, identity, kept?.containers ?? []);
   if (kept === undefined) memory.daemon.network.newName = {};
+  else memory.daemon.network.hasKeptKeys = true;
   if (error !== undefined) {
     memory.awaitsFirstManager = true;
     failSwarmNode(context, config, memory, error);

@@ -171,7 +171,6 @@ export function handleNode(
     case 'overlay.answered':
     case 'gossip.news':
     case 'gossip.sync':
-    case 'gossip.recall':
     case 'gossip.synced':
     case 'gossip.ping':
     case 'gossip.pong':

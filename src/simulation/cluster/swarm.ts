@@ -47,8 +47,9 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas whose saved state still loads, as it is or after its migration. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '0bd446601808',
+    'f112c6ea3d23',
     [
+      '0bd446601808',
       '4b8e9c15499c',
       'dd2d660571e1',
       'f12845167cca',

@@ -44,7 +44,7 @@ describe('a false property does not hold', () => {
       'web responds',
       `lab image nginx --error-percent 20; ${web}; sleep 180`,
     ],
-    ['one machine of six drops the published port', 'web responds', `${web}; lab close-port worker2 80`],
+    ['one machine of six drops overlay traffic', 'web responds', `${web}; lab close-port worker2 4789/udp`],
     [
       'most requests fail while another machine keeps rebooting',
       'web responds',

@@ -44,7 +44,7 @@ describe('a replica whose machine is lost', () => {
 test('one of 40 machines that fails its requests for good violates the property', () => {
   const lab = labWithWeb({ workers: 39, replicas: 2 });
   lab.property('web responds');
-  lab.closePort('worker7', '80/tcp');
+  lab.closePort('worker7', '4789/udp');
   expect(() => lab.wait('30s')).toThrow(/is violated: \d+ of \d{3} requests failed/);
 });
 

@@ -124,13 +124,13 @@ describe('lab expect', () => {
   test('tries `responds` through every machine', () => {
     const harness = withWeb();
     expect(harness.lab('expect web responds').exitCode).toBe(0);
-    harness.lab('close-port worker2 80');
+    harness.lab('close-port manager2 4789/udp');
     expect(harness.lab('expect web responds').err).toContain('curl: (28)');
   });
 
   test('measures a whole window of `success`', () => {
     const harness = withWeb();
-    harness.lab('close-port worker2 80');
+    harness.lab('close-port manager2 4789/udp');
     expect(harness.lab("expect 'web.success >= 80% over 10s'").exitCode).toBe(0);
     expect(harness.lab("expect 'web.success > 80% over 10s'").err).toContain(
       '2 of the last 10 requests failed',

@@ -13,6 +13,7 @@ import { ContainerTracker } from '../../observe/running.ts';
 import {
   createServiceClientState,
   fastInterval,
+  gossipTime,
   type Pace,
   ServiceClient,
   type ServiceClientState,
@@ -23,9 +24,6 @@ import { isCertain, isPossible } from './comparison.ts';
 import { allRequests, type ConditionOf, errorBudgetOf } from './condition.ts';
 import { inputsOf, type Probe, type ProbeUse } from './probe.ts';
 import { hasRun } from './running.ts';
-
-/** The time in which gossip tells every machine of a new container. */
-const gossipTime = second;
 
 const idealBalancer =
   'an ideal load balancer, which leaves out a lost machine at once (`lab balancer` adds a real one)';

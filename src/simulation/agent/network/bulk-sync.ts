@@ -8,7 +8,7 @@
 // The node's view of its peers decides whether there is a race, and measured odds decide whether the reply is
 // lost. The syncs are not sent as messages, so an answered sync takes no time.
 
-import { millisecond, second } from '../../model/duration.ts';
+import { second } from '../../model/duration.ts';
 import { hasChange } from '../../model/engine-versions.ts';
 import { newNameTime, syncCollisionOdds, unheardNameOdds } from '../../model/measured.ts';
 import type { Task } from '../../model/objects.ts';
@@ -17,13 +17,11 @@ import { isTerminal } from '../../model/state.ts';
 import type { Ratio } from '../../sim/fault.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState, LocalTask } from '../state.ts';
-import { beginInitialSync } from './initial-sync.ts';
+import { joinGossip } from './initial-sync.ts';
 import { type JoinRace, recordOf } from './state.ts';
 
 const slowJoins = raceTable['slow-joins'];
 export const bulkSyncTimeout = 30 * second;
-/** How often a task checks whether its node has learned of its peers. */
-const pollInterval = 10 * millisecond;
 /** No peer has a container on an overlay that is younger than this. */
 const newOverlayAge = second;
 
@@ -49,8 +47,7 @@ export function joinOverlays(context: AgentContext, state: AgentState, local: Lo
       context.now() - (network.known.get(id)?.meta.createdAt ?? 0) > newOverlayAge;
     // Learn the peers first, because a real node has known them since its engine started.
     if ((hasNewName || rivals.length > 0) && network.members.size === 0 && join.overlays.some(isOld))
-      beginInitialSync(context, state);
-    if ((hasNewName || rivals.length > 0) && network.introduction !== undefined) return pollInterval;
+      joinGossip(context, state);
     for (const id of join.overlays) {
       const races = racesOf(context, state, id, hasNewName, rivals);
       const race = worstOf(races, rivals.length);

@@ -28,11 +28,12 @@ import {
 } from './balancers.ts';
 import { trackEsp } from './encryption.ts';
 import { containerOfTask, endpointsOnLocalNetwork, withoutPrefix } from './endpoints.ts';
-import { type MeshContext, sharesManager } from './mesh-ports.ts';
+import { joinGossip } from './initial-sync.ts';
+import { networkOfPort } from './mesh-ports.ts';
 import type { StopReason } from './path-note.ts';
 import { depthOf } from './query-ids.ts';
 import { endConnection, requestKey, sendAnswer, serve } from './serve.ts';
-import { type Backend, type Balancer, type NetworkState, recordsOf, type Waiting } from './state.ts';
+import { type Backend, type Balancer, type NetworkState, recordsOf, type ServiceRequest } from './state.ts';
 
 /** The kernel drops a connection that has been idle for this long (R-N7). */
 const idleTimeout = 900 * second;
@@ -73,33 +74,30 @@ function noteStop(
 }
 
 /** Picks a container for a request to a service. If the service has none, the connection is refused. */
-export function balance(context: AgentContext, state: AgentState, waiting: Waiting): void {
-  const { id, connection = id, route, client, confirm, http, probe } = waiting;
+export function balance(context: AgentContext, state: AgentState, request: ServiceRequest): void {
+  const { id, connection = id, route, client, confirm, http, probe } = request;
   const { network } = state;
   expireIdleConnections(context, network);
   const key = requestKey({ id: connection, route });
   const existing = existingSelection(network, key);
   // The kernel has no entry for this packet's connection, so it drops the packet.
   if (existing === undefined && connection !== id) {
-    noteStop(context, waiting, 'unknown connection');
+    noteStop(context, request, 'unknown connection');
     return;
   }
-  const routing =
-    probe && waiting.to === 'port'
-      ? networkForProbe(context, state, waiting.port, waiting.protocol)
-      : network;
-  const chosen = existing ?? choose(routing, waiting);
+  const routing = networkOfRequest(context, state, request);
+  const chosen = existing ?? (routing && choose(routing, request));
   if (chosen === undefined) {
     const draining =
-      waiting.to === 'port' ? balancerOfPort(routing, waiting.port, waiting.protocol) : undefined;
-    if (draining !== undefined || waiting.to === 'service') noteStop(context, waiting, 'no task');
+      routing && request.to === 'port' ? balancerOfPort(routing, request.port, request.protocol) : undefined;
+    if (draining !== undefined || request.to === 'service') noteStop(context, request, 'no task');
     // A probe uses no ICMP token, because it shares its address with the workload's client and must not affect it.
     if (draining !== undefined && probe === undefined && !takeIcmpToken(context, draining, client)) return;
     sendAnswer(context, { id, route, probe, overlay: false }, { kind: 'refused' });
     return;
   }
-  if (waiting.to === 'port' && isShadowed(context, waiting, network.ingressAddress)) {
-    noteStop(context, waiting, 'subnet overlap');
+  if (request.to === 'port' && isShadowed(context, request, network.ingressAddress)) {
+    noteStop(context, request, 'subnet overlap');
     return;
   }
   const { balancer, taskId, backend } = chosen;
@@ -110,10 +108,10 @@ export function balance(context: AgentContext, state: AgentState, waiting: Waiti
     balancer: balancer.key,
     taskId,
     since: context.now(),
-    kept: waiting.connection !== undefined,
+    kept: request.connection !== undefined,
   });
   const { networkId } = balancer;
-  const port = waiting.to === 'port' ? targetPort(balancer, waiting.port, waiting.protocol) : waiting.port;
+  const port = request.to === 'port' ? targetPort(balancer, request.port, request.protocol) : request.port;
   // The container sees the address of the node that balances, not the client's.
   const sourceAddress = network.addresses.get(networkId) ?? client;
   const { host, address } = backend;
@@ -183,13 +181,13 @@ function existingSelection(
   return balancer && backend && { balancer, taskId: connection.taskId, backend };
 }
 
-function choose(network: NetworkState, waiting: Waiting): Selection | undefined {
+function choose(network: NetworkState, request: ServiceRequest): Selection | undefined {
   const balancer =
-    waiting.to === 'port'
-      ? balancerOfPort(network, waiting.port, waiting.protocol)
-      : balancerOfAddress(network, waiting.networkId, waiting.virtualIp);
+    request.to === 'port'
+      ? balancerOfPort(network, request.port, request.protocol)
+      : balancerOfAddress(network, request.networkId, request.virtualIp);
   if (balancer === undefined) return undefined;
-  const { id, probe } = waiting;
+  const { id, probe } = request;
   const table = probe ? backendsOf(network, balancer) : tableInUse(network, balancer);
   const taskId = probe ? probedTask(table, probe, depthOf(id)) : nextTask(network, balancer);
   const backend = taskId === undefined ? undefined : table.get(taskId);
@@ -197,29 +195,19 @@ function choose(network: NetworkState, waiting: Waiting): Selection | undefined 
 }
 
 /**
- * The network state by which a node routes a probe to a published port. A node that has not joined the gossip borrows
- * the state of a member, which a real node would share, or else of any peer that knows the port, such as a manager.
+ * The state that routes a request; undefined if the node refuses it. A request of the workload moves the round robin on,
+ * so the node needs a copy of its own. A probe leaves no trace, and only reads the same state.
  */
-export function networkForProbe(
-  context: MeshContext,
+function networkOfRequest(
+  context: AgentContext,
   state: AgentState,
-  port: number,
-  protocol: Protocol,
-): NetworkState {
-  if (hasJoined(context.host, state.network) || state.sessionId === '') return state.network;
-  let ofManager: NetworkState | undefined;
-  for (const host of context.hosts()) {
-    const peer = context.peekAgent(host);
-    if (peer === undefined || !balancerOfPort(peer.network, port, protocol) || !sharesManager(state, peer))
-      continue;
-    if (hasJoined(host, peer.network)) return peer.network;
-    ofManager ??= peer.network;
-  }
-  return ofManager ?? state.network;
-}
-
-function hasJoined(host: string, { members, introduction }: NetworkState): boolean {
-  return members.has(host) && introduction === undefined;
+  request: ServiceRequest,
+): NetworkState | undefined {
+  if (request.to === 'service') return state.network;
+  const informed = networkOfPort(context, state, request.port, request.protocol);
+  if (informed === undefined || informed === state.network || request.probe !== undefined) return informed;
+  joinGossip(context, state, informed);
+  return state.network;
 }
 
 /** The container port that a published port maps to. */

@@ -1,6 +1,6 @@
 // Endpoint gossip, modelled on libnetwork's NetworkDB: each node announces its own endpoints, and peers relay
 // them in rounds, without any manager. Nothing is sent while there are no updates (R-N1). A node joins the
-// gossip with its first networked container or its first request.
+// gossip with its first networked container, or with the first request that it serves.
 
 import { millisecond, second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';

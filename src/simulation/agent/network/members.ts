@@ -164,17 +164,11 @@ export function handleGossip(
       return;
     case 'gossip.sync':
       context.send(from, { kind: 'gossip.synced', records: recordsOf(state.network) });
-      for (const record of message.records) merge(context, state, record);
+      mergeFullState(context, state, message.records);
       return;
-    case 'gossip.recall': {
-      const records = recordsOf(state.network);
-      if (records.some(({ endpoints }) => endpoints.length > 0))
-        context.send(from, { kind: 'gossip.synced', records });
-      return;
-    }
     case 'gossip.synced':
       stopJoinRetries(context, state);
-      for (const record of message.records) merge(context, state, record);
+      mergeFullState(context, state, message.records);
       return;
     case 'gossip.ping':
       recordProbe(context, state);
@@ -212,13 +206,19 @@ function joinIfRefuted(context: AgentContext, state: AgentState): void {
   if (state.network.members.has(context.host)) join(context, state);
 }
 
-/** Merges a record from a full sync. It may be stale, so a node that the peer considers failed is only suspected. */
-function merge(context: AgentContext, state: AgentState, record: NodeEndpoints): void {
-  const { host, version } = record;
-  if (host === context.host || record.state === 'alive') mergeRecord(context, state, record);
-  else if (recordOf(state.network, host)?.state === 'alive') {
-    mergeRecord(context, state, { ...record, state: 'alive' });
-    suspect(context, state, { host, version, from: context.host });
+/** Merges the records of a full sync. They may be stale, so a node that the peer considers failed is only suspected. */
+export function mergeFullState(
+  context: AgentContext,
+  state: AgentState,
+  records: readonly NodeEndpoints[],
+): void {
+  for (const record of records) {
+    const { host, version } = record;
+    if (host === context.host || record.state === 'alive') mergeRecord(context, state, record);
+    else if (recordOf(state.network, host)?.state === 'alive') {
+      mergeRecord(context, state, { ...record, state: 'alive' });
+      suspect(context, state, { host, version, from: context.host });
+    }
   }
 }
 

@@ -15,9 +15,8 @@ import type { AgentState } from '../state.ts';
 import { callDependenciesAtStart, callDependenciesForRequest, dependencyAnswered } from './dependencies.ts';
 import { trackEsp } from './encryption.ts';
 import { endpointsAreCurrent, hasNetworkedContainer, localEndpoints, withoutPrefix } from './endpoints.ts';
-import { deliver, forwardAnswer, serveOnHostPort } from './forward.ts';
+import { balance, deliver, forwardAnswer, serveOnHostPort } from './forward.ts';
 import { announce, gossipRound, join, syncIfUnprobed } from './gossip.ts';
-import { endInitialSync, recallPeers, sendToService } from './initial-sync.ts';
 import { declareFailed, handleGossip, probe, probeIndirectly, startProbing } from './members.ts';
 import { sendQuery, takeQuery } from './queries.ts';
 import { closeRequestsOfExited, finishServing, sendConnected } from './serve.ts';
@@ -89,7 +88,7 @@ export function handleNetworkMessage(
     case 'request': {
       if (serveOnHostPort(context, state, message)) return;
       const { id, connection, route, client, port, protocol, confirm, http, probe } = message;
-      sendToService(context, state, {
+      balance(context, state, {
         to: 'port',
         id,
         connection,
@@ -120,7 +119,6 @@ export function handleNetworkMessage(
     default:
       handleGossip(context, state, from, message);
       startProbing(context, state);
-      if (message.kind === 'gossip.synced') endInitialSync(context, state);
   }
 }
 
@@ -140,12 +138,6 @@ export function handleNetworkTimer(context: AgentContext, state: AgentState, mom
       return;
     case 'join':
       join(context, state);
-      return;
-    case 'recall':
-      recallPeers(context, state);
-      return;
-    case 'introduction':
-      endInitialSync(context, state);
       return;
     case 'served':
       finishServing(context, state, moment.key);

@@ -10,8 +10,7 @@ import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import { isVirtualIp } from './balancers.ts';
 import { withoutPrefix } from './endpoints.ts';
-import { sendToContainer } from './forward.ts';
-import { sendToService } from './initial-sync.ts';
+import { balance, sendToContainer } from './forward.ts';
 import { type NetworkMember, networkOfAddress, resolveName } from './names.ts';
 import { depthOf } from './query-ids.ts';
 
@@ -84,7 +83,7 @@ export function requestFrom(
   const attached = container.networks.find((each) => each.networkId === networkId);
   const client = withoutPrefix(attached?.addresses[0] ?? '');
   if (isVirtualIp(state.network, networkId, address)) {
-    sendToService(context, state, {
+    balance(context, state, {
       to: 'service',
       id,
       connection,

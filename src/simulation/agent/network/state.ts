@@ -16,6 +16,8 @@ export const largeSwarm = 64;
 export interface NetworkState {
   /** Set if the engine lets several balancers have one virtual IP (R-N8). */
   sharesVirtualIps?: true;
+  /** Set if the node's program was replaced when a session was loaded. Its engine has not restarted, and keeps its keys. */
+  hasKeptKeys?: true;
   /** The index in `records` of each gossip member, by host. Includes this node once it has joined. */
   readonly members: Map<string, number>;
   /** The members' records. They are immutable, and shared by all nodes that know the same version. */
@@ -34,8 +36,6 @@ export interface NetworkState {
   joinTimer: number | undefined;
   /** The failure detector; undefined while no peer has endpoints. */
   watch: Watch | undefined;
-  /** Requests that wait for the initial gossip sync; undefined unless one is pending. */
-  introduction: { readonly timer: number; readonly waiting: Waiting[] } | undefined;
   /** The load balancers in this node's kernel (IPVS), in creation order. */
   readonly balancers: Map<string, Balancer>;
   /**
@@ -186,7 +186,7 @@ interface Connection {
 }
 
 /** A request to a service, before a backend is chosen. */
-export type Waiting = Pick<
+export type ServiceRequest = Pick<
   PortRequest,
   'id' | 'connection' | 'route' | 'client' | 'confirm' | 'http' | 'probe'
 > &
@@ -247,7 +247,6 @@ export function createNetworkState(): NetworkState {
     newsTimer: undefined,
     joinTimer: undefined,
     watch: undefined,
-    introduction: undefined,
     balancers: new Map(),
     tables: new Map(),
     hostCounts: new Map(),

@@ -13,6 +13,7 @@ export interface ServiceEndpoint {
   readonly taskId: string;
   /** `web.1`, as users read it. */
   readonly taskName: string;
+  /** Empty for a standalone container, and for a task that is not healthy yet. */
   readonly serviceId: string;
   readonly serviceName: string;
   readonly networkId: string;
@@ -22,7 +23,7 @@ export interface ServiceEndpoint {
   readonly address: string;
   /** The container's own DNS names: its name, its short ID and its hostname. */
   readonly names: readonly string[];
-  /** The task is stopping: it gets no new connections, and the container's own names no longer resolve. */
+  /** The task is not healthy yet, or is stopping. No balancer picks it, and the container's own names do not resolve. */
   readonly disabled: boolean;
   /** The service's virtual IP on this network; empty in dnsrr mode. */
   readonly virtualIp: string;
@@ -76,8 +77,6 @@ export type GossipMessage =
     }
   /** A full state sync. The receiver replies with its own full state. */
   | { readonly kind: 'gossip.sync'; readonly records: readonly NodeEndpoints[] }
-  /** Asks for a node's full state. The node replies only if it knows any endpoints. */
-  | { readonly kind: 'gossip.recall' }
   | { readonly kind: 'gossip.synced'; readonly records: readonly NodeEndpoints[] }
   /**
    * A UDP probe. `for` is the originating host of an indirect probe; `suspected` is the version under

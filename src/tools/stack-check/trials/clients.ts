@@ -7,6 +7,7 @@ import {
   type Route,
   recordedRequest,
 } from '../../../lab/observe/client.ts';
+import { openRoute } from '../../../lab/observe/default-balancer.ts';
 import { maxFailureGap, OutageRecorder } from '../../../lab/observe/outages/recorder.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -88,13 +89,14 @@ export class Clients {
     const probe = this.#probe;
     if (own.length === 0) return undefined;
     if (probe.kind === 'published port') {
-      // A host-mode port needs a local container, so requests rotate over those machines, as they would
-      // behind an external load balancer. Every machine serves an ingress port.
-      const host =
-        probe.port.publishMode === 'host'
-          ? own[this.#turn % own.length]?.machine
-          : spared.find((name) => this.#swarm.world.isUp(name));
-      return host === undefined ? undefined : publishedRoute(host, probe.port);
+      // Requests rotate over the machines that have a host-mode port, as they would behind an external load balancer.
+      // Every machine serves an ingress port, so the first one is enough.
+      const isHostMode = probe.port.publishMode === 'host';
+      const hosts = isHostMode
+        ? own.map(({ machine }) => machine)
+        : spared.filter((name) => this.#swarm.world.isUp(name));
+      const routes = hosts.map((host) => publishedRoute(host, probe.port));
+      return openRoute(this.#swarm, this.#service.fullName, routes, isHostMode ? this.#turn % own.length : 0);
     }
     const source = this.#sparedNeighbour(spared) ?? own[0];
     const to = { kind: 'container', to: this.#service.fullName, port: probe.port ?? defaultPort } as const;
