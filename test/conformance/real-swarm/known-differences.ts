@@ -275,6 +275,12 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     missing: ['2', '3'],
   },
   {
+    script: 'manager-returns',
+    cause: 'the slowest of the 120 trials of 20 seeds takes 86 s',
+    observations: ['manager3 is ready'],
+    missing: ['110 s'],
+  },
+  {
     script: 'worker-returns',
     cause: 'real workers needed up to 4 s more',
     observations: ['ready', 'plain task runs'].map((what) => `isolation 30 | ${what} after`),

@@ -21,6 +21,7 @@ import {
   readNumberedLines,
   readSections,
 } from './observations.ts';
+import { readRequestLosses } from './request-losses.ts';
 import { applyChange, VERSION_CHANGES } from './version-changes.ts';
 
 export const MAX_SEEDS = 20;
@@ -64,7 +65,10 @@ export const realSwarmSuite = suiteOf(QUICK_SCRIPTS);
 /** For the gate. The full run has `outcomes`, with every script. */
 export const sampleSuite = suiteOf(QUICK_SCRIPTS.filter((_, i) => i % 5 === 0));
 export const outcomesSuite = suiteOf(ALL_SCRIPTS);
-export const returnsSuite = suiteOf(ownScripts(DISTRIBUTIONS, 'returns', 'proxy'));
+export const returnsSuite = suiteOf([
+  ...ownScripts(DISTRIBUTIONS, 'returns', 'proxy'),
+  ...ownScripts({ read: readRequestLosses, minSeeds: 5 }, 'requests'),
+]);
 
 /** A part of the suite is a script, or a folder of scripts. */
 function suiteOf(scripts: readonly Script[]) {
