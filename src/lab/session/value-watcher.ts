@@ -1,6 +1,8 @@
 // Lets a front end see the values that a user gives to a session, so that it can keep passwords out of its reports.
 
 export interface ValueWatcher {
+  /** Called with the text of a script before it runs. Reports quote its lines, which may have passwords as defaults. */
+  script(source: string): void;
   /** Called before a command runs, or appears in the story. */
   command(words: readonly string[]): void;
   /** Called with a command's standard input, and with each file that a plan embeds for the command. */

@@ -117,6 +117,7 @@ class ScriptExecution implements Execution {
     this.#io = io;
     for (const [name, value] of script.variables ?? [])
       session.valueWatcher?.variable(name, value, /* isFromFile */ true);
+    session.valueWatcher?.script(script.text);
     session.variables.source = script.text;
     const recorder = new Recorder(session);
     const onFailure = (failure: CommandFailure): void => {

@@ -80,8 +80,8 @@ function escapedLike(found: string, replacement: string): string {
 /** Also matches the text after it was wrapped, or escaped for JSON, HTML, Markdown or a shell. */
 function patternOf({ text, isExact, prefix }: Mask): RegExp {
   const spelled = (each: string): string => each.replace(/\s+|[^\p{L}\p{N}]/gu, spellingsOf);
-  // In JSON, a line may begin with `\n`.
-  const wordStart = String.raw`(?<=^|[^\w-]|\\[nt])`;
+  // In JSON, a line may begin with `\n`. A word also begins after the dash of `${NAME:-` and `${NAME-`.
+  const wordStart = String.raw`(?<=^|[^\w-]|\\[nt]|\{\w+:?-)`;
   const start =
     prefix === undefined
       ? ''

@@ -19,8 +19,8 @@ export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
 }
 
 /**
- * - `all`: every hidden value. A plain word of a project's stack files is hidden only after its name or flag, because
- *   a report may need that word.
+ * - `all`: every hidden value. A plain word of a project's stack files is hidden only after its name or flag and in
+ *   comments, because a report may need that word.
  * - `replay`: for a plan. It hides such a word everywhere, but keeps join tokens and unlock keys. They follow from the
  *   seed, and a replay needs them.
  * - `project`: only a project's variables. The result does not depend on what the process has run.
@@ -28,6 +28,8 @@ export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
 export type MaskScope = 'all' | 'replay' | 'project';
 
 const swarmToken = /(SWMTKN-1-)[0-9a-z]{50}-[0-9a-z]{25}|(SWMKEY-1-)[A-Za-z0-9+/]{43}/g;
+/** A comment of a stack file, which may be inside a string of JSON. */
+const comment = /(?<=^|[\s"]|\\n)#(?:[^"\\\n]|\\[^n])*/g;
 
 class Registry {
   projectMasks = new MaskList();
@@ -110,14 +112,20 @@ export function runValues(): readonly RunValue[] {
 export function masked(text: string, scope: MaskScope = 'all'): string {
   const withoutProject = registry.projectMasks.apply(text);
   if (scope === 'project') return withoutProject;
-  const rest = registry.runMasks.apply(
-    withoutProject,
+  if (scope === 'replay') return withoutRunValues(withoutProject, scope);
+  return withoutRunValues(withoutProject, scope)
+    .replace(comment, (each) => withoutRunValues(each, 'replay'))
+    .replace(swarmToken, `$1$2${placeholder}`);
+}
+
+function withoutRunValues(text: string, scope: MaskScope): string {
+  return registry.runMasks.apply(
+    text,
     (mask) => isShownAnyway(mask, scope),
     (mask) => {
       if (!registry.knownSecrets.has(mask.text)) registry.hiddenGuesses += 1;
     },
   );
-  return scope === 'all' ? rest.replace(swarmToken, `$1$2${placeholder}`) : rest;
 }
 
 export const guessNote = `Note: a word that looks like a generated password or key is shown as ${placeholder}.`;

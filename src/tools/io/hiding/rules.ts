@@ -15,8 +15,9 @@ export class Placeholders {
   }
 }
 
+/** Matches a name that ends in a secret word. `isCredential` also finds such a word earlier in a name. */
 export const secretName =
-  /(?:PASS(?:WORD|WD|PHRASE)?|(?:^|_)PW|_PWD|SECRET|TOKEN|KEY|SALT|CREDENTIALS?|AUTH_CONFIG|(?:MASTER|PRIMARY)_?AUTH)$/i;
+  /(?:PASS(?:WORD|WD|PHRASE)?|(?:^|[_-])PW|_PWD|SECRET|TOKEN|KEY|SALT|CREDENTIALS?|AUTH_CONFIG|(?:MASTER|PRIMARY)_?AUTH)$/i;
 
 /** Matches the words of a value, which the punctuation of lists, URLs and command lines separates. */
 export const word = /[^\s,;=&?:/@"'`|()[\]]+/g;
@@ -43,7 +44,7 @@ export function isOrdinary(text: string): boolean {
 
 /** Words that people use as passwords, but that docker's commands and our reports need to show. */
 const ownWord =
-  /^(?:secrets?|passw(?:or)?d|docker|(?:manager|worker)\d*|service|server|cluster|config|network|volume|registry|database|default|system|example|testing|hidden|leader|running|update|always)$/;
+  /^(?:secrets?|passw(?:or)?d|docker|(?:manager|worker)\d*|service|server|cluster|config|network|volume|registry|database|default|system|example|testing|hidden|leader|running|update|always|production|staging|development)$/;
 
 /** Whether an ordinary word can be hidden wherever it stands alone. A number cannot: it may be a figure in a report. */
 export function isTellable(text: string): boolean {
@@ -59,12 +60,6 @@ export function isMixedCase(text: string): boolean {
 export function looksGenerated(text: string): boolean {
   const isPlain = (part: string): boolean => /^\d{0,4}(?:[A-Z]?[a-z]{0,16}|[A-Z]{1,16})\d{0,4}$/.test(part);
   return !isOrdinary(text) && !text.split(/[^a-z\d]/i).every(isPlain);
-}
-
-/** Whether a text ends as `password=` or `--requirepass ` does. */
-export function announcesSecret(text: string): boolean {
-  const [, key = ''] = /(\w+)(?:=|:? )["']?$/.exec(text.slice(-80)) ?? [];
-  return secretName.test(key);
 }
 
 export function isPath(value: string): boolean {

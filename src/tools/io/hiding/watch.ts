@@ -10,22 +10,12 @@ import { decodeBase64, encodeBase64 } from '../../../simulation/model/encoding/b
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import { commandsInFile, containerCommandOf } from './container-command.ts';
+import { type Credential, credentialsAtDefaults, credentialsIn, knownFormsIn } from './credentials.ts';
+import { type ExpandedText, withDefaults } from './defaults.ts';
 import { generatedValuesIn, isFileOrCodec } from './generated.ts';
-import { addRunValue, masked, maskedOutput } from './masks.ts';
-import {
-  commonWord,
-  credentialForms,
-  isMixedCase,
-  isOrdinary,
-  isPath,
-  isSetting,
-  isTellable,
-  looksGenerated,
-  passwordHash,
-  secretName,
-  urlPassword,
-  word,
-} from './rules.ts';
+import { addRunValue, masked, maskedOutput, ordinaryCredentials } from './masks.ts';
+import { isCredential, namesFile } from './names.ts';
+import { commonWord, isMixedCase, isOrdinary, isSetting, isTellable, looksGenerated, word } from './rules.ts';
 
 /**
  * From now on, the process prints and writes none of the hidden values that this session uses.
@@ -77,6 +67,11 @@ export function hideValuesOfVariable(name: string, value: string): void {
   new ValueFinder(undefined).variable(name, value, /* isFromFile */ true);
 }
 
+/** Hides a variable after its own name too, if a run has used its value as a credential under another name. */
+export function hideIfUsedAsCredential(name: string, value: string): void {
+  if (ordinaryCredentials().includes(value)) hideCredential(value, [`${name}=`]);
+}
+
 class ValueFinder implements ValueWatcher {
   readonly masked = (text: string, mayBePlan: boolean): string => masked(text, mayBePlan ? 'replay' : 'all');
   readonly maskedWhole = (text: string): string => maskedOutput(() => text);
@@ -89,22 +84,28 @@ class ValueFinder implements ValueWatcher {
   }
 
   variable(name: string, value: string, isFromFile: boolean): void {
-    if (secretName.test(name)) hideNamedValue(name, '=', value);
-    if (!isFromFile) return;
+    if (isCredential(name, value)) hideAfter({ prefix: `${name}=`, value });
+    if (!isFromFile || namesFile(name, value)) return;
     this.#fileValues.add(value);
     hideCredentialsIn(value);
     hideGeneratedWords(value, `${name}=`);
   }
 
+  script(source: string): void {
+    const expanded = withDefaults(source);
+    // Any other credential of a script is found when its command runs.
+    if (expanded.defaults.length > 0) hideDefaults(expanded, credentialsIn(expanded.text));
+  }
+
   command(words: readonly string[]): void {
-    hideKnownForms(words.join(' '));
+    knownFormsIn(words.join(' ')).forEach(hideAfter);
     const isLogin = words.includes('login');
     for (const [i, text] of words.entries()) {
       const [, flag = words[i - 1] ?? '', separator = ' ', value = text] = flagWithValue.exec(text) ?? [];
       if (/^(?:-e|--env|--env-add|--build-arg)$/.test(flag)) this.#environment(value);
       else if (isLogin && flag === '-p') hideCredential(value, [flag + separator]);
-      else if (flag.startsWith('--') && secretName.test(flag) && !value.startsWith('-'))
-        hideNamedValue(flag, separator, value);
+      else if (flag.startsWith('--') && isCredential(flag, value) && !value.startsWith('-'))
+        hideAfter({ prefix: flag + separator, value });
       else hideCredentialsIn(text);
     }
     const container = containerCommandOf(words);
@@ -115,7 +116,7 @@ class ValueFinder implements ValueWatcher {
   input(words: readonly string[], text: string): void {
     if (/(?:^| )(?:secret create|login)(?: |$)/.test(words.join(' '))) hideContent(text);
     else hideCredentialsIn(text);
-    this.#hideGenerated(commandsInFile(text));
+    this.#hideGenerated(commandsInFile(withDefaults(text).text));
   }
 
   request(command: SwarmTypes['body']): void {
@@ -173,8 +174,9 @@ class ValueFinder implements ValueWatcher {
   /** @param entry a variable of a container, as `NAME=value` */
   #environment(entry: string): void {
     const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(entry) ?? [];
-    if (secretName.test(name)) {
-      hideNamedValue(name, '=', value);
+    if (namesFile(name, value)) return;
+    if (isCredential(name, value)) {
+      hideAfter({ prefix: `${name}=`, value });
       return;
     }
     hideCredentialsIn(value);
@@ -189,14 +191,8 @@ class ValueFinder implements ValueWatcher {
 
 /** `--password=VALUE`, `-p=VALUE` or `-pVALUE`. */
 const flagWithValue = /^(--[\w-]+(?==)|-[ep])(=?)(.+)$/s;
-/**
- * The start of `name=value`, `name = value`, `name: value` or `--name value`. The value may be quoted, but is
- * no structure of YAML.
- */
-const setting =
-  /(?<![\w-])([\w-]+)(=(?![= ])| += +|"?: +|":|(?<=--[\w-]+) +)(?="([^"\n]*)"|'([^'\n]*)'|([^\s,;&"'{[|>*-][^\s,;&"'}\]]*))/g;
 /** These names are used for much besides credentials, as in `--label key=value` and `--secret NAME`. */
-const vagueName = /^-*(?:key|secret)$/;
+const vagueName = /^-*(?:key|secret)[ =:"]+$/;
 /** The most words of one value that get masks of their own. Each mask slows all output down. */
 const maxWords = 100;
 const objectKinds = ['node', 'service', 'task', 'network', 'secret', 'config'] as const;
@@ -238,30 +234,23 @@ function hideCredential(text: string, prefixes: readonly string[]): void {
     addRunValue({ kind: 'hidden', text, prefix });
 }
 
-/** Hides the value of a variable, key or flag that is named like a credential. */
-function hideNamedValue(name: string, separator: string, value: string): void {
-  if (vagueName.test(name)) hideGeneratedWords(value);
-  else if (!isPath(value)) hideCredential(value, [name + separator]);
-}
-
-function hideKnownForms(text: string): void {
-  // `matchAll` copies its expression, which costs more than a search.
-  for (const form of credentialForms.filter((each) => text.search(each) >= 0))
-    for (const [, prefix = '', value = ''] of text.matchAll(form))
-      if (!isPath(value)) hideCredential(value, [prefix]);
-  // Skip the short parts of a hash, such as its cost factor.
-  for (const part of (text.match(passwordHash) ?? []).flatMap((hash) => hash.split('$')))
-    if (part.length > 5) hideCredential(part, ['$']);
+function hideAfter({ prefix, value }: Omit<Credential, 'index'>): void {
+  if (vagueName.test(prefix)) hideGeneratedWords(value);
+  else hideCredential(value, [prefix]);
 }
 
 function hideCredentialsIn(text: string): void {
   // Most words of a command are plain, and each form of a credential needs some other character.
   if (/^[\w.-]*$/.test(text)) return;
-  for (const { 0: password, index } of text.matchAll(urlPassword))
-    hideCredential(password, [text.slice(text.lastIndexOf('//', index - 1), index)]);
-  hideKnownForms(text);
-  for (const [, name = '', separator = '', ...values] of text.matchAll(setting))
-    if (secretName.test(name)) hideNamedValue(name, separator, values.join(''));
+  const expanded = withDefaults(text);
+  const found = credentialsIn(expanded.text);
+  found.forEach(hideAfter);
+  hideDefaults(expanded, found);
+}
+
+function hideDefaults(expanded: ExpandedText, found: readonly Credential[]): void {
+  const certain = found.filter(({ prefix }) => !vagueName.test(prefix));
+  credentialsAtDefaults(expanded, certain).forEach(hideAfter);
 }
 
 /** Hides the content of a secret: whole, in the encodings that plans use, and in its distinctive parts. */

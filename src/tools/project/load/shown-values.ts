@@ -2,15 +2,13 @@
 // these forms, and all other text is masked. `docs/reference/files.md` states the rules for users.
 
 import type { Mask } from '../../io/hiding/mask-list.ts';
+import { isCredential, isCredentialAfter, namesFile } from '../../io/hiding/names.ts';
 import {
-  announcesSecret,
   commonWord,
   isMixedCase,
   isOrdinary,
-  isPath,
   isSetting,
   Placeholders,
-  secretName,
   urlPassword,
   word,
 } from '../../io/hiding/rules.ts';
@@ -33,7 +31,7 @@ export class ShownValues {
     this.#written = new Set(stacks.flatMap(writtenWordsOf));
     this.#secrets = stacks
       .flatMap(({ variables }) => [...variables])
-      .filter(([name, value]) => secretName.test(name) && this.#isUnmistakable(value) && !isPath(value))
+      .filter(([name, value]) => isCredential(name, value) && this.#isUnmistakable(value))
       .map(([, value]) => value);
     for (const { stack, contents, variables, env } of stacks) {
       const { uses } = usesIn(contents);
@@ -50,10 +48,10 @@ export class ShownValues {
   }
 
   #shown(name: string, value: string, uses: readonly Use[]): string {
-    if (value === '' || commonWord.test(value)) return value;
+    if (value === '' || commonWord.test(value) || namesFile(name, value)) return value;
     const isPrivate = uses.every(isPrivateUse);
     const contexts = [`${name}=`, ...uses.map(settingBefore)];
-    const isSecret = isPrivate && contexts.some(announcesSecret) && !isPath(value);
+    const isSecret = isPrivate && contexts.some((before) => isCredentialAfter(before, value));
     const rest = isSecret ? this.#hideCredential(value) : this.#withoutCredentials(value);
     const shown = isPrivate ? this.#onlySettings(rest, contexts) : rest;
     // Even a short password can be recognized by the URL or the options around it.
@@ -86,7 +84,7 @@ export class ShownValues {
       .reduce((text, secret) => text.replaceAll(secret, () => this.#hide(secret)), value)
       .replace(urlPassword, (password) => this.#hideCredential(password))
       .replace(/(?<=[= ])[^\s,;&=]+/g, (text, at: number, whole: string) =>
-        announcesSecret(whole.slice(0, at)) && !isPath(text) ? this.#hideCredential(text) : text,
+        isCredentialAfter(whole.slice(0, at), text) ? this.#hideCredential(text) : text,
       );
   }
 

@@ -13,7 +13,9 @@ import { ConstraintError, parseConstraints } from '../../../simulation/model/con
 import { ParseFailure } from '../../../simulation/model/failure.ts';
 import { parseImage } from '../../../simulation/model/images/image.ts';
 import type { ImageSettings } from '../../../simulation/model/images/image-profile.ts';
-import { placeholder, secretName } from '../../io/hiding/rules.ts';
+import { isCredential } from '../../io/hiding/names.ts';
+import { placeholder } from '../../io/hiding/rules.ts';
+import { hideValuesInFile } from '../../io/hiding/watch.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
 import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
 import { resolveVariables, type UnsetVariable } from './variables.ts';
@@ -126,6 +128,8 @@ export function openStack(file: StackFile): OpenStack {
     unset.map((each) => (each.standIn === undefined ? each : { ...each, standIn: '' })),
   );
   if (typeof second !== 'string') return second;
+  // Docker's error may quote a value of the file, such as `${PASSWORD:=default}`.
+  for (const { text } of sources) hideValuesInFile(text);
   const invisible = invisibleMistake(sources, first);
   if (invisible !== undefined) throw invisible;
   const search = searchCause(sources, contents, first);
@@ -137,7 +141,7 @@ export function openStack(file: StackFile): OpenStack {
   throw new StackRejection(step.value, withoutSecrets(first, values, contents), unset);
 }
 
-/** Removes secrets from Docker's error, which quotes the rejected value. A project that fails to load has no masks. */
+/** Removes secret variables from Docker's error, which quotes the rejected value. They have no masks until the project loads. */
 function withoutSecrets(
   error: string,
   values: ReadonlyMap<string, string>,
@@ -145,7 +149,7 @@ function withoutSecrets(
 ): string {
   const services = namesIn(contents, 'services');
   return [...values]
-    .filter(([name, value]) => secretName.test(name) && value.length > 3 && !services.includes(value))
+    .filter(([name, value]) => isCredential(name, value) && value.length > 3 && !services.includes(value))
     .reduce((text, [name, value]) => text.replaceAll(value, () => `$${name}`), error);
 }
 

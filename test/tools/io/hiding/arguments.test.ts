@@ -1,19 +1,7 @@
 // Passwords among the arguments of a container, and values that are hidden in one place and used in another.
 
 import { expect, test } from 'vitest';
-import { Session } from '../../../../src/lab/session/session.ts';
-import { defaultCluster } from '../../../../src/lab/setup/cluster.ts';
-import { masked, separateValues } from '../../../../src/tools/io/hiding/masks.ts';
-import { hidePastValuesIn } from '../../../../src/tools/io/hiding/watch.ts';
-
-const session = new Session({ cluster: defaultCluster, seed: '1', fresh: true });
-
-function shown(line: string, text = line) {
-  return separateValues()(() => {
-    hidePastValuesIn(session, [`docker service create ${line}`]);
-    return masked(text);
-  });
-}
+import { shown } from './shown.ts';
 
 test.each([
   'nats --auth VALUE',
