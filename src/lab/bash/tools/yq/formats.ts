@@ -85,7 +85,9 @@ const csv: Format = {
   ),
   write: (value, { csvDelimiter }) => {
     const rows = (isArray(value) ? value : [value]).map(toPlain);
-    return asJqError(() => papa.unparse(rows, { delimiter: csvDelimiter || ',' })) || undefined;
+    return (
+      asJqError(() => papa.unparse(rows, { delimiter: csvDelimiter || ',', newline: '\n' })) || undefined
+    );
   },
 };
 

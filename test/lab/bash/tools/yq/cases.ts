@@ -1,4 +1,5 @@
-// Command lines of yq, with the results that just-bash 3.4.2 gave for the files of files.ts.
+// Command lines of yq, with the results that just-bash 3.4.2 gave for the files of files.ts. Lines of CSV end
+// with a line feed alone instead, as in mikefarah/yq (pkg/yqlib/encoder_csv.go).
 
 export const cases: readonly (readonly [line: string, exitCode: number, output: string])[] = [
   [
@@ -207,9 +208,9 @@ export const cases: readonly (readonly [line: string, exitCode: number, output: 
     0,
     '[3,1,3,2]\ntrue\nfalse\n[[3],[1]]\ntrue\n',
   ],
-  ['yq -o csv .users data.json', 0, 'name,age,on\r\nAnn,30,true\r\n"Bö, b",4.5,\n'],
-  ["yq -o csv '.users[0]' data.json", 0, 'name,age,on\r\nAnn,30,true\n'],
-  ["yq -o csv --csv-delimiter=';' '[.n, .n]' data.json", 0, '3;1;3;2\r\n3;1;3;2\n'],
+  ['yq -o csv .users data.json', 0, 'name,age,on\nAnn,30,true\n"Bö, b",4.5,\n'],
+  ["yq -o csv '.users[0]' data.json", 0, 'name,age,on\nAnn,30,true\n'],
+  ["yq -o csv --csv-delimiter=';' '[.n, .n]' data.json", 0, '3;1;3;2\n3;1;3;2\n'],
   [
     "yq -o xml '{root: .}' data.json",
     0,
