@@ -261,6 +261,8 @@ function serviceParts(cause: ServiceCause, hasPhases: boolean): ClauseAndDetails
           : msg('volumeIsLocal', list(targets)),
       ];
     }
+    case 'two writers':
+      return [msg('serversOnOneDirectory', cause.source), msg('secondServer', cause.rival)];
     case 'unknown':
       return [msg('causeUnknown')];
   }

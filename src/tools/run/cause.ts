@@ -15,6 +15,7 @@ import type { Session } from '../../lab/session/session.ts';
 /** The keys are part of the JSON of sweeps. */
 export const causeKinds = {
   'data lost': 'data is lost',
+  'two writers': 'two servers use one data directory',
   'no quorum': 'the managers have no quorum',
   election: 'the managers elect a leader',
   'no node': 'a task waits for a machine',
@@ -61,7 +62,8 @@ function sentenceOf(
   service: string | undefined,
   { swarm, properties }: Session,
 ): ReportedCause {
-  if (cause?.kind === 'data lost') return { cause: found, causeKind: 'data lost' };
+  if (cause?.kind === 'data lost' || cause?.kind === 'two writers')
+    return { cause: found, causeKind: cause.kind };
   const { within = 0, condition } = properties.results.find(({ text }) => text === property) ?? {};
   if (cause && !('service' in cause) && condition?.kind === 'has quorum')
     return { cause: found, causeKind: cause.kind };

@@ -8,8 +8,9 @@ import { literalOf } from '../../lab/base/literal.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { withNeeds } from '../../lab/observe/addresses.ts';
 import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
-import { incidentsOf } from '../../lab/observe/data/incidents.ts';
-import { DataObserver } from '../../lab/observe/data/observer.ts';
+import { type DataIncident, incidentsOf } from '../../lab/observe/data/incidents.ts';
+import { DataObserver, type Writers } from '../../lab/observe/data/observer.ts';
+import { lastWriter, serversOnOneDirectory } from '../../lab/observe/data/servers.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
 import { isAboutRequests } from '../../lab/properties/conditions/condition.ts';
@@ -99,28 +100,48 @@ function dataOfOtherReplicas(
   return [{ id: 'ignored-data', subject: name, text, remedy: 'allow one replica per node' }];
 }
 
-/** The services that have lost data in this run, although no property has failed for it. */
+/** The services that have lost data in this run, or may have corrupted it, although no property has failed for it. */
 export function lostData(session: Session): readonly PropertyCaveat[] {
-  const { swarm, properties, subjects } = session;
-  const failed = properties.results.filter(({ text }) =>
-    properties.failures.some(({ property }) => property === text),
+  const { swarm, properties } = session;
+  const observer = DataObserver.of(swarm.world);
+  const failed = properties.results.flatMap(({ text, condition }) =>
+    condition?.kind === 'keeps its data' && properties.failures.some(({ property }) => property === text)
+      ? condition.service
+      : [],
   );
-  return incidentsOf(DataObserver.of(swarm.world)).flatMap(
-    ({ kind, access: { service: name, isEssential } }) => {
-      const spec = subjects.specs.find((each) => each.name === name);
-      if ((kind !== 'loss' && kind !== 'gone') || !isEssential || !spec || !canLoseData(spec, session))
-        return [];
-      if (failed.some((each) => each.condition?.kind === 'keeps its data' && each.service === name))
-        return [];
-      const text = `${name} has lost its data in this test (${kind === 'loss' ? 'a task started without it' : 'its volume is gone'}), and no property checks that`;
-      return {
-        id: 'ignored-data',
-        subject: name,
-        text,
-        remedy: `state the property "${name} keeps its data"`,
-      };
-    },
-  );
+  return incidentsOf(observer)
+    .filter(({ access }) => !failed.includes(access.service))
+    .flatMap((incident) =>
+      incident.kind === 'writers'
+        ? serversOnOneDirectory(incident.writers).flatMap((servers) => ignoredServers(servers, observer))
+        : ignoredLoss(incident, session),
+    );
+}
+
+function ignoredLoss({ kind, access }: DataIncident, session: Session): readonly PropertyCaveat[] {
+  const { service: name, isEssential } = access;
+  const spec = session.subjects.specs.find((each) => each.name === name);
+  if ((kind !== 'loss' && kind !== 'gone') || !isEssential || !spec || !canLoseData(spec, session)) return [];
+  const text = `${name} has lost its data in this test (${kind === 'loss' ? 'a task started without it' : 'its volume is gone'}), and no property checks that`;
+  return [{ id: 'ignored-data', subject: name, text, remedy: propertyRemedy(name) }];
+}
+
+/** Reports a conflict that no property checks, and a replaced server that has kept running on a file server. */
+function ignoredServers(servers: Writers, observer: DataObserver): readonly PropertyCaveat[] {
+  const { service: name, source, machine } = lastWriter(servers);
+  const caveat = { id: 'ignored-data', subject: name } as const;
+  const risk = `two servers have used the data directory of ${name} in ${source} at once, which can corrupt it`;
+  if (observer.conflictsOf(name).length > 0)
+    return [{ ...caveat, text: `${risk}, and no property checks that`, remedy: propertyRemedy(name) }];
+  if (servers.every((each) => each.machine === machine)) return [];
+  const text = `${risk}: Swarm replaced a task that still ran on another machine. No property counts that`;
+  return [
+    { ...caveat, text, remedy: `pin ${name} to one machine, or use a program that replicates its data` },
+  ];
+}
+
+function propertyRemedy(service: string): string {
+  return `state the property "${service} keeps its data"`;
 }
 
 function programRemedy(service: string, needs: readonly string[]): string {

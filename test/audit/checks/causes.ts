@@ -126,6 +126,7 @@ const causes: Table<Cause> = {
     someContainer(state, ({ hangs, listens }) => (how === 'hangs' ? hangs : how !== 'early' || !listens)),
   unreachable: ({ outages }, state) => areUnavailable(outages, state),
   'data lost': { unchecked: 'it repeats what the condition itself has read in the volume' },
+  'two writers': { unchecked: 'the servers may have run long before' },
   unknown: { unchecked: 'it claims nothing' },
 };
 

@@ -52,7 +52,7 @@ test.each([
   ],
   [
     'after its volume was removed',
-    `${create(`${pinned} ${mount}`)}; docker service rm db; sleep 20; ssh worker1 docker volume rm pg; ${create(`${pinned} ${mount}`)}`,
+    `${create(`${pinned} ${mount}`)}; docker service scale -d db=0; sleep 20; ssh worker1 docker volume rm pg; docker service scale db=1`,
     'db',
     'without its data: the volume pg was removed from worker1.',
   ],

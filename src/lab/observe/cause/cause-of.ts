@@ -22,7 +22,6 @@ import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
-import { unmountedPath } from '../data/mounts.ts';
 import { isUpdating, rolloutOf } from '../quiescence.ts';
 import { isHealthy, type RunningContainer, runningContainersOn } from '../running.ts';
 import type {
@@ -36,6 +35,7 @@ import type {
   Surplus,
 } from './cause.ts';
 import { crowdingOf } from './crowding.ts';
+import { dataCause } from './data.ts';
 import { faultLoss, lossOf, machineLoss } from './losses.ts';
 import { missingAddressOf, serviceAnswering } from './needs.ts';
 import { whyNoRollback } from './no-rollback.ts';
@@ -168,7 +168,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1, hop }: Q
       service.spec.task.container.healthCheck !== undefined ||
       containers.some(({ health }) => health.status !== 'none'),
   };
-  if (about === 'data') return { ...count, kind: 'data lost', ...unmountedMember(scope) };
+  if (about === 'data') return { ...count, ...dataCause(scope) };
   const unreported = findUnreported(scope, slots.flat());
   if (isJob(service.spec.mode))
     return { ...count, ...(unreported ?? unfinishedJob(scope, slots) ?? { kind: 'unknown' }) };
@@ -532,9 +532,4 @@ export function balancerWithDeadBackend({
       return { name, checkEvery: config.checkEvery };
   }
   return undefined;
-}
-
-function unmountedMember({ service }: ServiceScope): { readonly unmounted?: string } {
-  const unmounted = unmountedPath(service.spec);
-  return unmounted === undefined ? {} : { unmounted };
 }

@@ -73,10 +73,19 @@ export type ServiceCause = ServiceCount &
     | { readonly kind: 'not serving'; readonly how: 'proxy'; readonly hop: Hop }
     /** Requests fail, and machines that run its tasks are cut off. */
     | { readonly kind: 'unreachable'; readonly outages: readonly Outage[] }
-    /** `unmounted` is a path that the service's image writes to, and that no mount covers. */
-    | { readonly kind: 'data lost'; readonly unmounted?: string }
+    | DataCause
     | { readonly kind: 'unknown' }
   );
+
+export type DataCause =
+  /** `unmounted` is a path that the service's image writes to, and that no mount covers. */
+  | { readonly kind: 'data lost'; readonly unmounted?: string }
+  /** Two database servers have run on one data directory in `source`. `rival` is where the second one came from. */
+  | {
+      readonly kind: 'two writers';
+      readonly source: string;
+      readonly rival: 'update' | 'replica' | 'other service';
+    };
 
 /** The last update is paused, was rolled back, or is rolling back after failures. `loss` is why its task failed. */
 export interface StoppedUpdate {

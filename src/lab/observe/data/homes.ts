@@ -1,9 +1,10 @@
 // Tracks the "home" of each slot's data, and which tasks have started without that data. The home is where the slot's
-// first task had the data, until the user copies it. A service that is recreated under the same name keeps its homes.
+// first task had the data, until the user copies it.
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
+import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { addToGroup } from '../../base/groups.ts';
 import { allowedMachinesOf } from '../allowed-machines.ts';
@@ -45,7 +46,7 @@ export class Homes {
   /** By task ID. */
   readonly #losses = new Map<string, DataLoss[]>();
   readonly #accessesOfSlot = new Map<string, DataAccess[]>();
-  /** The `useOf` key of every access. */
+  /** The `ownUseOf` key of every access. */
   readonly #uses = new Set<string>();
   /** The `useOf` key and the `copy` of every home. */
   readonly #homeUses = new Set<string>();
@@ -66,6 +67,26 @@ export class Homes {
     this.#indexHomes();
     for (const access of accesses) if (keeps(access.service)) this.#addAccess(access);
     for (const loss of losses) if (keeps(loss.home.service)) this.#addLoss(loss);
+  }
+
+  /**
+   * Forgets the losses and homes of a removed service whose name a new service takes. Only data that the new service
+   * mounts again stays in its home, if it still exists and was never lost. A stack that is removed and deployed again
+   * therefore loses its data if it starts on another machine.
+   */
+  noteNewService({ name, task }: ServiceSpec): void {
+    const { accesses, homes, losses } = this.#history;
+    const lostSlots = new Set(losses.map(({ home }) => home.slot));
+    const isTakenOver = (home: DataAccess): boolean => {
+      const declared = home.task.spec.container.mounts.find(({ target }) => target === home.mount?.target);
+      const isMounted = task.container.mounts.some(({ source }) => source === declared?.source);
+      return isMounted && !lostSlots.has(home.slot) && this.#disks().fateOf(home) === 'kept';
+    };
+    this.continueFrom({
+      accesses,
+      homes: homes.filter((home) => home.service !== name || isTakenOver(home)),
+      losses: losses.filter(({ home }) => home.service !== name),
+    });
   }
 
   /** Where the slots of a service have their data. */
@@ -166,7 +187,7 @@ export class Homes {
     const found = own.find(({ path }) => path === home.path);
     if (found === undefined || found.source === '') return 'nothing';
     if (this.#homeUses.has(useOf(found))) return 'data of another replica';
-    return this.#uses.has(useOf(found)) ? 'newer data' : 'nothing';
+    return this.#uses.has(ownUseOf(found)) ? 'newer data' : 'nothing';
   }
 
   /** The homes that a global service left by moving to new slots: its constraints now exclude all its old machines. */
@@ -183,7 +204,7 @@ export class Homes {
     this.#history.accesses.push(access);
     addToGroup(this.#accesses, access.task.id, access);
     addToGroup(this.#accessesOfSlot, access.slot, access);
-    this.#uses.add(useOf(access));
+    this.#uses.add(ownUseOf(access));
   }
 
   #addLoss(loss: DataLoss): void {
@@ -211,4 +232,9 @@ function accessesForHome(home: DataAccess, own: readonly DataAccess[]): readonly
 
 function useOf({ service, path, copy }: DataAccess): string {
   return `${service} ${path} ${copy}`;
+}
+
+/** Like `useOf`, but differs for a removed service that had the same name. */
+function ownUseOf(access: DataAccess): string {
+  return `${access.task.serviceId} ${useOf(access)}`;
 }

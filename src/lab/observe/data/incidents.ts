@@ -6,6 +6,7 @@ import { type DataFate, isGone } from './disks.ts';
 import type { DataLoss } from './homes.ts';
 import { isUnderHostname } from './mounts.ts';
 import type { DataAccess, DataObserver, Writers } from './observer.ts';
+import { haveOwnDirectories, lastWriter } from './servers.ts';
 
 /** `access` is one of the accesses involved. `at` is when the incident began, or for `gone` the data's first use. */
 export type DataIncident = { readonly access: DataAccess; readonly at: number } & (
@@ -43,7 +44,7 @@ export function incidentsOf(observer: DataObserver): readonly DataIncident[] {
   });
   const current = observer.writers;
   const shared = [...overlaps, ...current].filter(areConflicting).map((writers): DataIncident => {
-    const access = writers.at(-1) ?? writers[1];
+    const access = lastWriter(writers);
     return { kind: 'writers', access, at: access.at, writers, isOver: !current.includes(writers) };
   });
   const ofReplicas = homes.filter(
@@ -110,6 +111,7 @@ export function isWorthKeeping({ isEssential, source, mount }: DataAccess): bool
 
 /** Whether writers conflict. Different programs or replicas on a file server may share files, but databases cannot. */
 function areConflicting(writers: Writers): boolean {
+  if (haveOwnDirectories(writers)) return false;
   const [slots, services] = [new Set<string>(), new Set<string>()];
   let databases = 0;
   for (const { isShared, slot, service, needsOwnFiles } of writers) {

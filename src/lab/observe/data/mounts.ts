@@ -65,9 +65,7 @@ export function dataMountsOf(
   const { sharedData = [], peers = [] } = servicePrograms(world).get(name) ?? {};
   const hasPeers = peers.length > 0 || (described.length === 0 && namesPeers(profile, spec.container));
   const at = (path: string, isEssential: boolean, isShared: boolean): DataMount => {
-    const [mount] = mounts
-      .filter(({ target }) => isIn(path, target))
-      .sort((a, b) => b.target.length - a.target.length);
+    const mount = mountAt(mounts, path);
     const source = mount !== undefined && outlivesContainer(mount) ? mount.source : '';
     const isOnServer = mount !== undefined && backingOf(mount).kind === 'share';
     return {
@@ -104,6 +102,13 @@ export function dataMountsOf(
     file !== undefined &&
     storage.some(({ readOnly, scope, target }) => !readOnly && scope !== 'system' && !isIn(file, target));
   return mayBeMoved ? found : [...found, at(unkept, true, false)];
+}
+
+/** The innermost mount that contains a path. */
+export function mountAt(mounts: readonly Mount[], path: string): Mount | undefined {
+  return mounts
+    .filter(({ target }) => isIn(path, target))
+    .sort((a, b) => b.target.length - a.target.length)[0];
 }
 
 /** Whether the data is in a volume, but under a hostname that the next container will not have. */

@@ -12,10 +12,12 @@ import { taskName } from '../../../simulation/model/task-name.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import { addToGroup, distinctBy, groupsOf } from '../../base/groups.ts';
 import { quorumCause } from '../cause/votes.ts';
+import { type Commit, watchCommits } from '../events/change-feed.ts';
 import { type RunningContainer, runningContainersOn, runsOn } from '../running.ts';
 import { type DataFate, type DiskHistory, Disks, type FoundData, isGone, memoryOf } from './disks.ts';
 import { type DataLoss, Homes, type HomesHistory } from './homes.ts';
 import { type DataMount, dataMountsOf, describedData, needsOwnFiles } from './mounts.ts';
+import { lastWriter, serverDirectoryOf, serversOnOneDirectory } from './servers.ts';
 
 /** The files that one task has had at one path. */
 export interface DataAccess extends DataMount, FoundData {
@@ -30,6 +32,8 @@ export interface DataAccess extends DataMount, FoundData {
   readonly event: number;
   /** Whether the task's program corrupts its files if a second process writes to them. */
   readonly needsOwnFiles: boolean;
+  /** If the task is the server of a well-known database: its data directory, as a path in the volume or folder. */
+  readonly serverDirectory: string | undefined;
   /** The replicas that the service wanted. Infinite if it has a task for each machine. */
   readonly replicas: number;
 }
@@ -40,6 +44,8 @@ export type Writers = readonly [DataAccess, DataAccess, ...DataAccess[]];
 /** Plain data, so that an observer can continue in a copy of the world. */
 export interface DataHistory extends HomesHistory {
   readonly overlaps: Writers[];
+  /** Database servers that have run on one data directory, while the managers wanted each of them to run. */
+  readonly conflicts: Writers[];
   /** The IDs of the tasks with data whose node the managers have marked as down. */
   readonly stranded: Set<string>;
   readonly disks: DiskHistory;
@@ -79,6 +85,9 @@ export class DataObserver {
   /** By service, the results of `homesFromNow`. */
   readonly #laterHomes = new Map<string, Homes[]>();
   #overlaps: Writers[] = [];
+  #conflicts: Writers[] = [];
+  /** Counts the new conflicts, and the services that have replaced a removed one. */
+  #changes = 0;
   #stranded = new Set<string>();
   /** The last writer of each overlap. */
   #overlapping = new Set<DataAccess | undefined>();
@@ -131,6 +140,7 @@ export class DataObserver {
           this.#disks.noteFiles(host, note, this.homes.accessesOf(note.taskId)[0]?.service);
       },
     });
+    watchCommits(world, (commit) => this.#noteNewServices(commit));
   }
 
   /**
@@ -138,8 +148,9 @@ export class DataObserver {
    * @param keeps selects the services whose history continues
    */
   continueFrom(history: DataHistory, keeps?: (service: string) => boolean): void {
-    const { overlaps, stranded, disks } = history;
+    const { overlaps, conflicts, stranded, disks } = history;
     this.#overlaps = [...overlaps];
+    this.#conflicts = [...conflicts];
     this.#stranded = new Set(stranded);
     this.#disks = new Disks(this.#world, disks);
     this.homes.continueFrom(history, keeps);
@@ -167,6 +178,7 @@ export class DataObserver {
     return {
       ...homes.history,
       overlaps: this.#overlaps,
+      conflicts: this.#conflicts,
       stranded: this.#stranded,
       disks: this.#disks.history,
     };
@@ -174,20 +186,21 @@ export class DataObserver {
 
   /** A copy of `history` that later events do not change. */
   copyHistory(): DataHistory {
-    const { accesses, homes, losses, overlaps, stranded, disks } = this.history;
+    const { accesses, homes, losses, overlaps, conflicts, stranded, disks } = this.history;
     return {
       accesses: [...accesses],
       homes: [...homes],
       losses: [...losses],
       overlaps: [...overlaps],
+      conflicts: [...conflicts],
       stranded: new Set(stranded),
       disks: new Disks(this.#world, disks).history,
     };
   }
 
-  /** Increases whenever data is erased or restored. */
+  /** Increases whenever data is erased or restored, a conflict begins, or a service replaces a removed one. */
   get version(): number {
-    return this.#disks.version;
+    return this.#disks.version + this.#changes;
   }
 
   /**
@@ -196,7 +209,9 @@ export class DataObserver {
    */
   homesFromNow(service: string, saved?: HomesHistory): Homes {
     const homes = new Homes(this.#world, () => this.#disks);
-    const running = this.#running().filter(({ task }) => task.serviceAnnotations.name === service);
+    const running = this.#running().filter(
+      ({ task }) => task.serviceAnnotations.name === service && !this.#isOfEarlierService(task),
+    );
     // Record the running containers, because the property may just have switched the swarm under test.
     for (const { task, machine, container } of running)
       if (this.#noteStart(task, machine, container.mounts)) this.#count(this.accessesOf(task));
@@ -224,10 +239,21 @@ export class DataObserver {
     return this.homes.lossesOf(task);
   }
 
-  /** The first home of a service whose data a task has lacked. */
+  /** The conflicts in which a server of this service has taken part, the oldest first. */
+  conflictsOf(service: string): readonly Writers[] {
+    return this.#conflicts.filter((servers) =>
+      servers.some((each) => each.service === service && !this.#isOfEarlierService(each.task)),
+    );
+  }
+
+  /** The first home of a service whose data a task has lacked or, if there is none, has shared in a conflict. */
   lostHomeOf(service: string): DataAccess | undefined {
     const loss = this.homes.history.losses.find(({ home }) => home.service === service);
-    return loss?.home ?? this.homesOf(service).find((home) => this.#disks.erasureOf(home) !== undefined);
+    return (
+      loss?.home ??
+      this.homesOf(service).find((home) => this.#disks.erasureOf(home) !== undefined) ??
+      this.conflictsOf(service)[0]?.find((each) => each.service === service)
+    );
   }
 
   fateOf(access: DataAccess): DataFate {
@@ -308,6 +334,25 @@ export class DataObserver {
     else if (body.kind === 'configure' && body.config.role === 'registry') this.#followPrograms();
   }
 
+  /** A new service begins its own history, even if a removed service had its name. */
+  #noteNewServices({ host, events }: Commit): void {
+    for (const event of events) {
+      if (event.kind !== 'service' || event.action !== 'create') continue;
+      const { spec } = event.after;
+      if (!this.#described.has(spec.name) || isInOtherSwarm(this.#world, host)) continue;
+      for (const homes of [this.homes, ...(this.#laterHomes.get(spec.name) ?? [])])
+        homes.noteNewService(spec);
+      this.#overlaps = this.#overlaps.filter((all) => all.some(({ service }) => service !== spec.name));
+      this.#changes += 1;
+    }
+  }
+
+  /** Whether the task's service was removed, and another service has its name now. */
+  #isOfEarlierService({ serviceId, serviceAnnotations }: Task): boolean {
+    const current = SwarmView.of(this.#world).state()?.findByName('service', serviceAnnotations.name);
+    return current !== undefined && current.id !== serviceId;
+  }
+
   /** Restarts the history of each running service whose data paths `lab program` has changed. */
   #followPrograms(): void {
     const isCurrent = (service: string): boolean =>
@@ -352,8 +397,11 @@ export class DataObserver {
     const world = this.#world;
     const service = task.serviceAnnotations.name;
     if (this.accessesOf(task).length > 0 || !this.#covers(service)) return false;
-    const found = dataMountsOf(world, task, mounts, memoryOf(world, machine));
+    const memory = memoryOf(world, machine);
+    const found = dataMountsOf(world, task, mounts, memory);
     if ((found.length === 0 && !this.#described.has(service)) || isInOtherSwarm(world, machine)) return false;
+    if (this.#isOfEarlierService(task)) return false;
+    const container = memory?.daemon.containers.get(task.id);
     const mode = SwarmView.of(world).state()?.get('service', task.serviceId)?.spec.mode;
     const replicas = mode === undefined ? 0 : 'replicas' in mode ? mode.replicas : Number.POSITIVE_INFINITY;
     const start = { service, slot: taskName(task, machine), task, machine, at: world.now, replicas };
@@ -363,6 +411,7 @@ export class DataObserver {
       ...this.#disks.find(each, task.id, machine),
       event: world.handled,
       needsOwnFiles: needsOwnFiles(task),
+      serverDirectory: container && serverDirectoryOf(task, container, each),
     }));
     for (const homes of [this.homes, ...(this.#laterHomes.get(service) ?? [])])
       homes.noteStart(task, machine, own);
@@ -400,10 +449,27 @@ export class DataObserver {
     !mount?.readOnly && runsOn(this.#world, machine, task.id) && (isShared || !this.#isGivenUp(task));
 
   /** Whether a lost node's task was replaced. It runs again briefly when the node returns, which no setting avoids. */
-  #isGivenUp({ id }: Task): boolean {
-    if (!this.#stranded.has(id)) return false;
+  #isGivenUp(task: Task): boolean {
+    return this.#stranded.has(task.id) && !this.#isWanted(task);
+  }
+
+  /** Whether the managers want a task to run. */
+  #isWanted({ id }: Task): boolean {
     const task = SwarmView.of(this.#world).state()?.get('task', id);
-    return (task?.desiredState ?? TaskState.Shutdown) > TaskState.Running;
+    return (task?.desiredState ?? TaskState.Shutdown) <= TaskState.Running;
+  }
+
+  /**
+   * Records the conflicts among the writers of one copy. It leaves out a server that the managers have shut down,
+   * because no setting makes Swarm wait for it in every case: its machine may be cut off, or the leader may change.
+   */
+  #noteConflicts(writers: readonly DataAccess[]): void {
+    const wanted = writers.filter((each) => each.serverDirectory !== undefined && this.#isWanted(each.task));
+    for (const servers of serversOnOneDirectory(wanted)) {
+      if (this.#conflicts.some((known) => lastWriter(known) === lastWriter(servers))) continue;
+      this.#conflicts.push(servers);
+      this.#changes += 1;
+    }
   }
 
   /** Updates only the overlaps and peaks that these accesses affect, because a service may have thousands of tasks. */
@@ -416,6 +482,7 @@ export class DataObserver {
         this.#overlaps.push(writers);
         this.#overlapping.add(writers.at(-1));
       }
+      if (writers !== undefined) this.#noteConflicts(onCopy);
       const isNewCopy = changed.length > 1 || onCopy.length === 1;
       const copies = isNewCopy && !countedPaths.has(keyOf(access)) ? this.#countCopies(access) : 0;
       if (isNewCopy) countedPaths.add(keyOf(access));

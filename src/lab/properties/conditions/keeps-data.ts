@@ -1,5 +1,6 @@
 // The probe of `SERVICE keeps its data`. `DataObserver` records where each task slot has written its data (the data's
-// *home*), and reports a *lack* when a later task starts without that data.
+// *home*), and reports a *lack* when a later task starts without that data. It also reports a *conflict*: two database
+// servers on one data directory. A conflict still counts after it has ended, because the data may be corrupt.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ServiceMode } from '../../../simulation/model/spec.ts';
@@ -8,7 +9,8 @@ import { taskName } from '../../../simulation/model/task-name.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { DataLack, Homes, HomesHistory } from '../../observe/data/homes.ts';
 import { describedData } from '../../observe/data/mounts.ts';
-import { type DataAccess, DataObserver } from '../../observe/data/observer.ts';
+import { type DataAccess, DataObserver, type Writers } from '../../observe/data/observer.ts';
+import { conflictText } from '../../observe/data/servers.ts';
 import { awaitedMachines } from '../../observe/harm.ts';
 import { servicePrograms } from '../../observe/programs.ts';
 import { ContainerTracker, runsOn } from '../../observe/running.ts';
@@ -21,6 +23,10 @@ export interface DataState {
   /** For a clustered program, the tasks that hold a copy of the data that is kept outside mounts. */
   readonly holders: Set<string>;
   readonly mode: ServiceMode | undefined;
+  /** The conflicts that had ended when the property was stated. */
+  readonly endedConflicts: readonly Writers[];
+  /** Whether the service has had testable data. That stays true while a new service of its name has not started. */
+  readonly hasHadData: boolean;
 }
 
 /** A container that runs without the data of `home`, or whose end has destroyed that data. */
@@ -32,8 +38,8 @@ export interface DataProbe extends Probe {
 
 /** The probe for `lab wait` and `lab expect`, which covers the whole run so far. */
 export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
-  const { losses, found, unavailable } = dataProbe(service, swarm, DataObserver.of(swarm.world));
-  const probe = serviceProbe(service, swarm, { holds: () => losses().length === 0, found });
+  const { holds, found, unavailable } = dataProbe(service, swarm, DataObserver.of(swarm.world));
+  const probe = serviceProbe(service, swarm, { holds, found });
   const tracker = ContainerTracker.of(swarm);
   const absence = (): string | undefined =>
     tracker.list(service).length === 0 ? `no container of ${service} runs` : unavailable?.();
@@ -43,7 +49,13 @@ export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
 /** The probe for a property, which covers the data that the service has from now on. */
 export function dataPropertyProbe(service: string, swarm: Swarm, saved?: DataState): Probe {
   const observer = DataObserver.of(swarm.world);
-  return dataProbe(service, swarm, observer, observer.homesFromNow(service, saved?.history), saved);
+  const homes = observer.homesFromNow(service, saved?.history);
+  const endedConflicts = observer
+    .conflictsOf(service)
+    .filter(
+      (servers) => servers.filter(({ task, machine }) => runsOn(swarm.world, machine, task.id)).length < 2,
+    );
+  return dataProbe(service, swarm, observer, homes, saved ?? { endedConflicts });
 }
 
 /** The probe for a property that counts as stated before the first command. A loss counts even if the data returned. */
@@ -65,8 +77,8 @@ export function dataProbe(
 ): DataProbe {
   const { world } = swarm;
   const tracker = ContainerTracker.of(swarm);
-  const { holders = new Set<string>() } = saved;
-  let { mode } = saved;
+  const { holders = new Set<string>(), endedConflicts = [] } = saved;
+  let { mode, hasHadData = false } = saved;
   const changes = {
     get version(): number {
       return tracker.version + observer.version;
@@ -128,6 +140,10 @@ export function dataProbe(
     return current;
   };
 
+  const conflict = (): Writers | undefined =>
+    observer.conflictsOf(service).findLast((servers) => !endedConflicts.includes(servers));
+  const holds = (): boolean => losses().length === 0 && conflict() === undefined;
+
   /** The data of each slot whose last task has ended and was not replaced, although the service needs that data. */
   const unread = (): readonly DataAccess[] => {
     const state = swarm.state();
@@ -149,18 +165,20 @@ export function dataProbe(
   losses();
   return {
     get state(): DataState {
-      return { kind: 'data', history: tracked.history, holders, mode };
+      return { kind: 'data', history: tracked.history, holders, mode, endedConflicts, hasHadData };
     },
     inputs: inputsOf(changes),
     losses,
-    unavailable: () =>
-      losses().length > 0 || homes().some(isTestable)
-        ? undefined
-        : `no container of ${service} ${isDescribed() ? '' : 'with a local volume '}has run`,
-    holds: () => losses().length === 0,
+    unavailable: () => {
+      hasHadData ||= homes().some(isTestable);
+      if (hasHadData || !holds()) return undefined;
+      return `no container of ${service} ${isDescribed() ? '' : 'with a local volume '}has run`;
+    },
+    holds,
     found: () => {
-      const [loss] = losses();
-      return loss === undefined ? `${service} has its data` : lossText(loss);
+      const [[loss], servers] = [losses(), conflict()];
+      if (loss !== undefined) return lossText(loss);
+      return servers === undefined ? `${service} has its data` : conflictText(servers);
     },
     unconfirmed: () => {
       for (const home of isDescribed() ? [] : unread()) {

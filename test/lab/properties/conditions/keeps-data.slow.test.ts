@@ -31,7 +31,7 @@ test.each([
   [false, anonymous, force],
   [false, anonymous, 'systemctl restart docker'],
   [false, anonymous, `docker swarm update --task-history-limit 0; ${force}`],
-  [false, anonymous, `docker service rm db; ${anonymous}`],
+  [true, anonymous, `docker service rm db; ${anonymous}`],
   [false, named, 'docker service scale db=0; sleep 20; docker volume rm db; docker service scale db=1'],
 ])('kept is %s after `%s; %s`', async (isKept, create, change) => {
   const start = `lab cluster --managers 1 --workers 0; ${create}`;

@@ -20,6 +20,14 @@ export const data = {
     `The replicas of ${service} do not share their data: ${nodes} each have a separate ${source}${beganEmpty ? ', which began empty' : ''}.`,
   hasLostData: (isBack: boolean) => `it has run without its data${isBack ? ', and is back on it' : ''}`,
   hasTwoWriters: (source: string) => `${source} has had two writers at once`,
+  serversOnOneDirectory: (source: string) =>
+    `two database servers have used one data directory in ${source} at once, which can corrupt it`,
+  secondServer: (rival: 'update' | 'replica' | 'other service') =>
+    ({
+      update: 'With start-first, the new task starts before the old one stops. Use stop-first.',
+      replica: 'Its replicas mount the same files. Run one replica, or give each its own volume.',
+      'other service': 'Two services mount the same files. Give each its own volume.',
+    })[rival],
   hasSeparateCopies: (source: string) => `each machine has a separate ${source}`,
   hasGoneData: () => 'some of its data is gone',
   moreIncidents: (n: number) => `There ${n === 1 ? 'is 1 more such case' : `are ${n} more such cases`}.`,

@@ -20,6 +20,14 @@ export const data: typeof english = {
     zh`${service} 的副本不共享数据：${nodes} 各有一个独立的 ${source}${beganEmpty ? '，起初是空的' : ''}。`,
   hasLostData: (isBack) => `它曾在没有原来数据的情况下运行${isBack ? '，现在已重新使用原来的数据' : ''}`,
   hasTwoWriters: (source) => zh`${source} 曾同时有两个写入者`,
+  serversOnOneDirectory: (source) =>
+    zh`两个数据库服务器曾同时使用 ${source} 中的同一个数据目录，这可能损坏数据`,
+  secondServer: (rival) =>
+    ({
+      update: '采用 start-first 时，新任务在旧任务停止之前启动。请改用 stop-first。',
+      replica: '它的副本挂载了同样的文件。请只运行一个副本，或者给每个副本单独的卷。',
+      'other service': '两个服务挂载了同样的文件。请给每个服务单独的卷。',
+    })[rival],
   hasSeparateCopies: (source) => zh`每台机器各有一个独立的 ${source}`,
   hasGoneData: () => '它的部分数据已不存在',
   moreIncidents: (n) => zh`还有 ${n} 个类似的情况。`,

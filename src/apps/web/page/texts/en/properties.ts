@@ -7,6 +7,7 @@ import { seconds } from './format.ts';
 
 const causes: Readonly<Record<NonNullable<PropertyEvent['causeKind']>, string>> = {
   'data lost': 'Data is lost.',
+  'two writers': 'Two servers use one data directory.',
   'no quorum': 'The managers have no quorum.',
   election: 'The managers are electing a leader.',
   'no node': 'A task waits for a machine.',

@@ -8,6 +8,7 @@ import { seconds } from './format.ts';
 
 const causes: Readonly<Record<NonNullable<PropertyEvent['causeKind']>, string>> = {
   'data lost': '数据丢失了。',
+  'two writers': '两个服务器使用同一个数据目录。',
   'no quorum': '管理节点失去了法定人数。',
   election: '管理节点正在选举领导者。',
   'no node': '有任务在等待可用的机器。',
