@@ -6,7 +6,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { parseSignal } from '../../simulation/model/signal.ts';
 import { refusal } from '../../simulation/text/failure.ts';
-import { exceedsStartLimit, stoppedUnit } from './docker-unit.ts';
+import { daemonJsonProblem, exceedsStartLimit, stoppedUnit } from './docker-unit.ts';
 
 /** The `ActiveState` of docker.service. */
 export type UnitState = 'active' | 'activating' | 'deactivating' | 'inactive' | 'failed';
@@ -15,7 +15,9 @@ export function unitState(swarm: Swarm, host: string): UnitState {
   const memory = swarm.memoryOf(host);
   if (memory === undefined) {
     if (swarm.world.willRestart(host)) return 'activating';
-    return stoppedUnit(swarm.world, host) === 'start limit' ? 'failed' : 'inactive';
+    const hasFailed =
+      stoppedUnit(swarm.world, host) === 'start limit' || daemonJsonProblem(swarm.world, host) !== undefined;
+    return hasFailed ? 'failed' : 'inactive';
   }
   if (memory.shutdown === undefined) return memory.startup === undefined ? 'active' : 'activating';
   return isKilled(memory) && memory.shutdown.restart ? 'activating' : 'deactivating';

@@ -1,9 +1,11 @@
 // What systemd remembers about Docker's units (moby: contrib/init/systemd). It is read from the world, so copies and
 // saved sessions have it too.
 
+import { daemonJsonOf, parseDaemonJson } from '../../simulation/cluster/daemon/daemon-json.ts';
 import type { StopRequest } from '../../simulation/cluster/daemon/shutdown.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { ParseFailure } from '../../simulation/model/failure.ts';
 
 /** `StartLimitBurst` and `StartLimitIntervalSec`. */
 const startLimit = { burst: 3, interval: 60 * second };
@@ -24,6 +26,12 @@ export function exceedsStartLimit(world: SwarmWorld, host: string, delay = 0): b
     interval = start - first > startLimit.interval ? [start] : [...interval, start];
   }
   return interval.length > startLimit.burst;
+}
+
+/** Why the stopped daemon of a machine cannot start with its daemon.json. Undefined if it runs, or can start. */
+export function daemonJsonProblem(world: SwarmWorld, host: string): string | undefined {
+  const settings = world.hasExited(host) ? parseDaemonJson(daemonJsonOf(world, host)) : undefined;
+  return settings instanceof ParseFailure ? settings.message : undefined;
 }
 
 /** How the last stop has left the units of a machine whose daemon is not running. */

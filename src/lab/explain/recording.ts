@@ -2,6 +2,7 @@
 // each change and when. record.ts adds the queries. Events are identified by their sequence number, `seq`.
 
 import type { Container } from '../../simulation/agent/container.ts';
+import { replacedBy } from '../../simulation/cluster/daemon/daemon-json.ts';
 import { isInOtherSwarm, swarmOfMachine, swarmsOf } from '../../simulation/cluster/swarm-under-test.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { Grace } from '../../simulation/cluster/waits.ts';
@@ -171,7 +172,7 @@ export class Recording implements Watcher<SwarmTypes> {
     const host =
       body.kind === 'node.leave'
         ? to
-        : body.kind === 'wipe' || body.kind === 'write-files'
+        : body.kind === 'wipe' || (body.kind === 'write-files' && replacedBy(body) === 'swarm folder')
           ? body.host
           : undefined;
     const nodeId = host && this.nodeId(host);

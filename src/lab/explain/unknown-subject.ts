@@ -1,6 +1,7 @@
 // Explains a node or service that the managers do not know, although nobody has removed it: no manager runs, or
 // the swarm's state was replaced. What was last recorded about it may be outdated, so its containers are listed.
 
+import { replacedBy } from '../../simulation/cluster/daemon/daemon-json.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import { msg } from './catalogue/message.ts';
 import type { ChainLink, Draft } from './draft.ts';
@@ -65,7 +66,7 @@ export function explainUnknown(
     return { ...leader, subject, line, chain: chainOf(leader.chain, lostMachineLinks(record, id)) };
   }
   const resets = record.events.filter(
-    (event) => event.body.kind === 'write-files' || record.foundings.includes(event),
+    (event) => replacedBy(event.body) === 'swarm folder' || record.foundings.includes(event),
   );
   const reset = resets.findLast(({ to }) => to === subject) ?? resets.at(-1);
   const chain = [...(reset ? [rootLink(record, reset)] : []), ...(outage?.cause ? [outage.cause.link] : [])];

@@ -34,7 +34,9 @@ export function layoutOf(swarm: Swarm): Layout {
   const machines = swarm.machines.map((shape) => {
     const { name } = shape;
     const node = byId.get(swarm.memoryOf(name)?.identity?.nodeId ?? '') ?? byName.get(name);
-    const current = node === undefined ? shape : { ...shape, role: node.role, labels: node.spec.labels };
+    const engineLabels = node?.description?.engineLabels ?? shape.engineLabels ?? [];
+    const current =
+      node === undefined ? shape : { name, role: node.role, labels: node.spec.labels, engineLabels };
     return machineOf(current, swarm.world.isUp(name) && !swarm.world.isPaused(name));
   });
   const spread = (state?.list('service') ?? []).flatMap(({ spec }) => spec.task.placement?.spread ?? []);

@@ -105,10 +105,6 @@ const hints: readonly Hint[] = [
     text: (t) => t.noPreparation,
   },
   {
-    line: /(?:>|\b(?:tee|vim?|nano)\b).*\/etc\/docker\/daemon\.json/,
-    text: (t) => t.noDaemonJson,
-  },
-  {
     line: /(?:>|\b(?:tee|vim?|nano)\b).*\/etc\/hosts\b/, // `echo ... >> /etc/hosts` or `vi /etc/hosts`
     text: (t) => t.noHostsFile,
   },

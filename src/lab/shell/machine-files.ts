@@ -2,6 +2,7 @@
 // replace the session's world, so the files are kept by world. A *swarm folder* is a machine's /var/lib/docker/swarm.
 
 import { isSimulatedPath } from '../../simulation/agent/mounts.ts';
+import type { Simplification } from '../../simulation/model/not-simulated.ts';
 import { cleanPath } from '../../simulation/model/volume-options.ts';
 import { scriptFolder } from '../base/script-folder.ts';
 import { DiskSpace } from '../bash/disk-space.ts';
@@ -9,11 +10,12 @@ import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
 import type { Call, ShellProgram } from '../bash/shell.ts';
 import type { Session } from '../session/session.ts';
 import { BindSource } from './bind-source.ts';
+import { DaemonJsonFile } from './daemon-json-file.ts';
 import { SwarmFolder } from './swarm-folder.ts';
 
 /** Folders that exist on every Linux machine. */
 const usualFolders =
-  '/dev/fd /etc /home /mnt /opt /proc /root /run /srv /sys /tmp /usr/bin /usr/local/bin /var/log /var/run';
+  '/dev/fd /etc/docker /home /mnt /opt /proc /root /run /srv /sys /tmp /usr/bin /usr/local/bin /var/log /var/run';
 
 export class MachineFiles {
   readonly #session: Session;
@@ -24,6 +26,8 @@ export class MachineFiles {
   readonly #trees = new WeakMap<Session['swarm'], Map<string, FileTree>>();
   /** The bind-mounted paths of each world, by `HOST:PATH`. */
   readonly #bindSources = new WeakMap<Session['swarm'], Map<string, BindSource>>();
+  /** The daemon.json of each machine's files. */
+  readonly #daemonFiles = new WeakMap<FileTree, DaemonJsonFile>();
   /** The swarm folders that commands have looked at, and may have changed. */
   readonly #openFolders = new Set<SwarmFolder>();
   readonly #space = new DiskSpace(() =>
@@ -62,14 +66,16 @@ export class MachineFiles {
   }
 
   /**
-   * Wraps a program so that it sees what containers have written to bind mounts. Its own changes to bind mounts and
-   * swarm folders are then written to the simulated disk. The program fails if the disk rejects such a change.
+   * Wraps a program so that it sees what containers have written to bind mounts. Its own changes to bind mounts, swarm
+   * folders and daemon.json are then written to the simulated disk. The program fails if the disk rejects such a change.
    */
   withMachineDisks(name: string, program: ShellProgram): ShellProgram {
     const commit = (call: Call, culprit: string): boolean => {
       const isReadOnly = call.shell.system.rejectWrite !== undefined;
       if (!isReadOnly) {
         for (const source of this.#bindSources.get(this.#session.swarm)?.values() ?? []) source.synchronize();
+        for (const tree of this.#trees.get(this.#session.swarm)?.values() ?? [])
+          this.#daemonFiles.get(tree)?.synchronize();
       }
       const folders = [...this.#openFolders];
       this.#openFolders.clear();
@@ -92,13 +98,16 @@ export class MachineFiles {
     const tree = new FileTree(() => this.#session.dateOn(host));
     for (const path of usualFolders.split(' ')) tree.makeFolder(path, true);
     const { swarm } = this.#session;
+    const onSimplified = (found: Simplification): void =>
+      this.#session.notSimulated.add({ kind: 'simplification', ...found });
+    this.#daemonFiles.set(tree, new DaemonJsonFile(swarm, host, tree, onSimplified));
     new SwarmFolder(
       swarm,
       host,
       tree,
       () => this.#session.date,
       (folder) => this.#openFolders.add(folder),
-      (found) => this.#session.notSimulated.add({ kind: 'simplification', ...found }),
+      onSimplified,
     );
     tree.put(scriptFolder, this.#shared);
     tree.put('/usr/bin', this.#binaries);

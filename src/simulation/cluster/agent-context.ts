@@ -22,6 +22,7 @@ import type { Context } from '../sim/context.ts';
 import { extended } from '../sim/extended.ts';
 import type { Race } from '../sim/races.ts';
 import { reader } from '../store/store.ts';
+import { describeDaemon } from './daemon/daemon-json.ts';
 import { storeImage } from './daemon/images.ts';
 import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
 import { listenPort } from './membership/listen.ts';
@@ -128,7 +129,7 @@ export class HostAgentContext implements AgentContext {
   }
 
   description(): NodeDescription {
-    return this.#config.description;
+    return describeDaemon(this.#config, this.#memory);
   }
 
   runsManager(): boolean {

@@ -6,7 +6,9 @@ import { createAgentState } from '../agent/state.ts';
 import { replaceManager, restartManager } from '../manager/manager.ts';
 import type { ManagerRecord } from '../manager/peer.ts';
 import { readStorage } from '../manager/storage.ts';
+import { ParseFailure } from '../model/failure.ts';
 import { ticksToElection } from '../raft/index.ts';
+import { describeDaemon, readDaemonJson, refuseToStart } from './daemon/daemon-json.ts';
 import { readImages } from './daemon/images.ts';
 import { readLocalNetworks } from './daemon/local-networks.ts';
 import { beginManagerStartup, beginStartup } from './daemon/startup.ts';
@@ -33,11 +35,14 @@ import type { KeptNode, NodeConfig, NodeMemory, SwarmTypes } from './types.ts';
  */
 export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNode): NodeMemory {
   const lock = readLock(context);
+  const daemonJson = readDaemonJson(context);
+  const settings = daemonJson === undefined || daemonJson instanceof ParseFailure ? {} : { daemonJson };
   const memory: NodeMemory = {
     role: 'node',
+    ...settings,
     identity: undefined,
     manager: undefined,
-    daemon: createAgentState(config.description),
+    daemon: createAgentState(describeDaemon(config, settings)),
     agent: undefined,
     shutdown: undefined,
     joining: undefined,
@@ -66,6 +71,10 @@ export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNo
     awaitsFirstManager: undefined,
     joinedThrough: undefined,
   };
+  if (daemonJson instanceof ParseFailure && kept === undefined) {
+    refuseToStart(context, memory, daemonJson);
+    return memory;
+  }
   resumeDaemon(context, config, memory, kept?.containers ?? []);
   if (memory.locked === undefined) resume(context, config, memory, kept);
   // A replacement program takes over a daemon that has long started.

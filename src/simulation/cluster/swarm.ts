@@ -19,6 +19,7 @@ import type { Fault } from '../sim/fault.ts';
 import type { RaceMode } from '../sim/races.ts';
 import { isLegacySeed } from '../sim/seed.ts';
 import { type SavedWorld, type Watcher, World } from '../sim/world.ts';
+import { daemonJsonFiles } from './daemon/daemon-json.ts';
 import { memoryForm } from './memory-form.ts';
 import { NodeCommands } from './node-commands.ts';
 import { swarmProgram } from './program.ts';
@@ -307,8 +308,14 @@ export class Swarm extends NodeCommands {
 
   /** Replaces files on the disk of a machine whose engine is stopped. */
   writeFiles(host: string, files: DiskContent<SwarmTypes['record']>): void {
+    assert(!this.world.isUp(host), `${host} must be down before its files are replaced`);
     this.#apply({ kind: 'write-files', host, files });
     succeedSwarm(this.world, host, this.hasProperties);
+  }
+
+  /** Replaces the daemon.json that the engine of a machine reads at its next start. Undefined removes the file. */
+  writeDaemonJson(host: string, text: string | undefined): void {
+    this.#apply({ kind: 'write-files', host, files: daemonJsonFiles(text) });
   }
 
   /** Chooses the side that the run takes in a race from now on. */

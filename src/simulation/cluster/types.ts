@@ -36,6 +36,7 @@ import type { Labels, Platform } from '../model/spec.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
 import type { RecordedPeer } from '../sim/addresses.ts';
 import type { World } from '../sim/world.ts';
+import type { DaemonSettings } from './daemon/daemon-json.ts';
 import type { ImageNote, ImageRecord, PruneNote } from './daemon/images.ts';
 import type { LocalNetworkRecord } from './daemon/local-networks.ts';
 import type { OpenPull } from './daemon/pull-command.ts';
@@ -175,6 +176,8 @@ export interface NodeMemory {
   daemon: AgentState;
   /** The same object as `daemon` while the node's agent runs. */
   agent: AgentState | undefined;
+  /** What the daemon has read from daemon.json at its start. */
+  readonly daemonJson?: DaemonSettings;
   /** Set until the daemon answers requests. */
   startup?: Startup | undefined;
   /** Set from a manager's restart until the daemon has a connection to it (R-R241). */

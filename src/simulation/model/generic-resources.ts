@@ -8,8 +8,13 @@ import type { GenericResource } from './spec.ts';
  * @throws ParseFailure with the daemon's text
  */
 export function parseGenericResources(text: string): readonly GenericResource[] {
+  return parseGenericTerms(text.split(','));
+}
+
+/** As `parseGenericResources`, for the list in daemon.json, whose entries are not split at commas. */
+export function parseGenericTerms(terms: readonly string[]): readonly GenericResource[] {
   const values = new Map<string, string[]>();
-  for (const term of text.split(',')) {
+  for (const term of terms) {
     const [key = '', value, ...more] = term.trim().split('=');
     if (value === undefined || more.length > 0) {
       throw parseError(`incorrect term ${term.trim()}, missing '=' or malformed expression`);

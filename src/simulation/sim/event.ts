@@ -69,7 +69,7 @@ interface Configure<T extends WorldTypes> {
   readonly config: T['config'];
 }
 
-/** Replaces files on the disk of a machine whose program is not running. A file without records is removed. */
+/** Replaces files on a disk, which must not be files that a running program writes. A file without records is removed. */
 interface WriteFiles<T extends WorldTypes> {
   readonly kind: 'write-files';
   readonly host: string;

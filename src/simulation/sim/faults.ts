@@ -93,12 +93,9 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
       host.disk = createDisk(host.disk.syncLatency);
       return;
     }
-    case 'write-files': {
-      const host = hostOf(target, fault.host);
-      assert(!host.up, `${fault.host} must be down before its files are replaced`);
-      replaceFiles(host.disk, fault.files);
+    case 'write-files':
+      replaceFiles(hostOf(target, fault.host).disk, fault.files);
       return;
-    }
     case 'clock':
       changeClock(target, hostOf(target, fault.host), fault.ratePpm, fault.offset);
       return;

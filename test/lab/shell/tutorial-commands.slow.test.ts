@@ -155,7 +155,6 @@ describe('a hint', () => {
     ['docker node promote node2', 'docker-machine create NAME'],
     ['docker-machine stop manager1; docker ps', 'manager1, which is off'],
     ['systemctl stop firewalld', 'skip this step'],
-    ['echo {} > /etc/docker/daemon.json', 'do not read daemon.json'],
     ['echo 10.0.0.1 a >> /etc/hosts', 'do not read /etc/hosts'],
     ['docker exec e71 ls', '`docker ps`'],
     ['docker search nginx', 'skip this step'],

@@ -1,9 +1,15 @@
 // Turns events and committed changes into the links of an explanation's chain of causes. Each link is one
 // sentence in the present tense that starts with the actor and uses the run's actual numbers.
 
+import {
+  daemonJsonText,
+  parseDaemonJson,
+  replacedBy,
+} from '../../../simulation/cluster/daemon/daemon-json.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import { formatDuration, minute, second } from '../../../simulation/model/duration.ts';
+import { ParseFailure } from '../../../simulation/model/failure.ts';
 import { defaultMtu } from '../../../simulation/model/networking/traffic.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
@@ -45,7 +51,12 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
     if (record.registryOutages.has(seq))
       return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
-    if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
+    if (fault.kind === 'write-files') {
+      const message = replacedBy(fault) === 'daemon.json' ? 'daemonJsonChanged' : 'swarmFolderChanged';
+      return link('command', actor, msg(message, actor));
+    }
+    const problem = fault.kind === 'stop' && fault.exited && refusedDaemonJson(record, fault.host, seq);
+    if (problem) return link('command', actor, msg('daemonJsonRefused', actor, problem));
     if (fault.kind === 'stop' && fault.exited && hitStartLimit(record, fault.host, seq))
       return link('command', actor, msg('startLimitHit', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
@@ -63,6 +74,19 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
 function hitStartLimit(record: RunRecord, host: string, seq: number): boolean {
   const request = record.lastEvent(seq, ({ body, to }) => body.kind === 'node.stop-daemon' && to === host);
   return request?.body.kind === 'node.stop-daemon' && request.body.leaves === 'start limit';
+}
+
+/** Why the engine that stops in this event has refused its daemon.json. Undefined if it had started. */
+function refusedDaemonJson(record: RunRecord, host: string, seq: number): string | undefined {
+  const start = record.lastEvent(seq, ({ body }) => body.kind === 'restart' && body.host === host);
+  if (start === undefined || start.at !== record.eventOf(seq).at) return undefined;
+  const { body } =
+    record.lastEvent(
+      start.seq,
+      ({ body }) => body.kind === 'write-files' && body.host === host && replacedBy(body) === 'daemon.json',
+    ) ?? {};
+  const settings = body?.kind === 'write-files' && parseDaemonJson(daemonJsonText(body.files[0]?.[1] ?? []));
+  return settings instanceof ParseFailure ? settings.message : undefined;
 }
 
 /** The link for a timer of a container or of the dispatcher; undefined if the timer has decided nothing. */

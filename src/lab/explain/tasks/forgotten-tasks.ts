@@ -1,6 +1,7 @@
 // Explains tasks that the managers no longer list: the task reaper has deleted them, or they were lost when
 // the swarm's state was replaced.
 
+import { replacedBy } from '../../../simulation/cluster/daemon/daemon-json.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isSameSlot } from '../../observe/same-slot.ts';
 import { msg } from '../catalogue/message.ts';
@@ -49,7 +50,7 @@ export function explainLostTask(record: RunRecord, task: Task, seq: number): Dra
   const state = record.state();
   if (state === undefined || state.get('task', task.id) !== undefined) return undefined;
   const since = record.events.filter((event) => record.isBefore(seq, event.seq));
-  const resets = since.filter(({ body }) => body.kind === 'write-files' || body.kind === 'node.init');
+  const resets = since.filter(({ body }) => replacedBy(body) === 'swarm folder' || body.kind === 'node.init');
   const reset = resets.at(-1);
   if (reset === undefined) return undefined;
   const [name, host] = [record.taskName(task), record.nodeName(task.nodeId)];

@@ -1,6 +1,7 @@
 // The story: a readable log of a run, built from the world's events and notes. Each line names its actor
 // first. The story only observes the world and does no I/O.
 
+import { replacedBy } from '../../../simulation/cluster/daemon/daemon-json.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
@@ -140,8 +141,11 @@ export class Story implements Watcher<SwarmTypes> {
     this.#feed?.event(event);
     if (event.kind === 'fault') {
       const { body } = event;
-      if (body.kind === 'write-files')
-        this.#line('fault', 'fault', `the swarm folder of ${body.host} is changed`);
+      if (body.kind === 'write-files') {
+        if (replacedBy(body) === 'daemon.json')
+          this.#line('command', 'operator', `daemon.json of ${body.host} is changed`);
+        else this.#line('fault', 'fault', `the swarm folder of ${body.host} is changed`);
+      }
     } else if (event.body.kind === 'node.election-timeout')
       this.#line('fault', 'fault', `the election timeout of ${event.to} expires early`);
     else if (event.body.kind === 'node.hand-over')

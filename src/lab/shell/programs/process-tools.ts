@@ -1,6 +1,9 @@
 // `pidof`, `pgrep`, `pkill` and `killall`. The only process that they find is dockerd.
 
+import { daemonJsonOf, parseDaemonJson } from '../../../simulation/cluster/daemon/daemon-json.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { isSignal, parseSignal } from '../../../simulation/model/signal.ts';
 import { refusal, ToolFailure } from '../../../simulation/text/failure.ts';
@@ -75,7 +78,7 @@ export function processTools({ session }: ProgramContext): readonly Tool[] {
     const number = signalNumber(options.value('signal') ?? 'TERM');
     const pid = find(call, isDaemon);
     if (pid === undefined) return;
-    signalDaemon(swarm, shell.host, number);
+    sendSignal(call, swarm, number);
     function* waitForExit(): Fiber<void> {
       yield { until: () => daemonPid(swarm, shell.host) !== pid, deadline: Number.POSITIVE_INFINITY };
     }
@@ -101,4 +104,16 @@ export function processTools({ session }: ProgramContext): readonly Tool[] {
       },
     ),
   ];
+}
+
+/** Sends dockerd a signal. SIGHUP makes a real one reload its labels (moby: daemon/reload.go), which is not simulated. */
+export function sendSignal({ shell, errors }: ToolCall, swarm: Swarm, number: number): void {
+  signalDaemon(swarm, shell.host, number);
+  const memory = swarm.memoryOf(shell.host);
+  if (number !== parseSignal('HUP') || memory === undefined) return;
+  const settings = parseDaemonJson(daemonJsonOf(swarm.world, shell.host));
+  if (settings instanceof ParseFailure || equalData(settings?.labels ?? [], memory.daemonJson?.labels ?? []))
+    return;
+  const what = 'a reload does not apply the labels of daemon.json in swarmlab';
+  errors.print(`${shell.omit('dockerd', { what, remedy: 'use `systemctl restart docker`' })}\n`);
 }

@@ -1,6 +1,7 @@
 // The programs of systemd: `systemctl`, `service`, `reboot`, `poweroff`, `halt` and `shutdown`. The only unit
 // is Docker.
 
+import { daemonJsonPath } from '../../../simulation/cluster/daemon/daemon-json.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { hour, minute } from '../../../simulation/model/duration.ts';
@@ -10,23 +11,23 @@ import { matchesShellPattern } from '../../../simulation/text/pattern.ts';
 import {
   daemonPid,
   shutDownMachine,
-  signalDaemon,
   startDaemon,
   stopDaemon,
   unitState,
   waitForUnit,
 } from '../../base/daemon.ts';
+import { daemonJsonProblem } from '../../base/docker-unit.ts';
 import { type Tool, type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
-import { signalNumber } from './process-tools.ts';
+import { sendSignal, signalNumber } from './process-tools.ts';
 
 const systemctlOptions =
   's,signal= p,property= P= n,lines= t,type= plain kill-whom,kill-who= value now wait no-block f,force q,quiet l,full a,all system no-pager no-legend no-wall no-ask-password i';
 const powerOptions = 'f,force p,poweroff reboot halt d,no-wtmp no-wall';
 const shutdownOptions = 'r,reboot P,poweroff H,halt h c k no-wall';
 
-/** Actions that do not affect the swarm. `reload` only makes dockerd read its configuration again. */
-const harmlessActions: readonly string[] = ['enable', 'reenable', 'unmask', 'reload'];
+/** Actions that do not affect the swarm. */
+const harmlessActions: readonly string[] = ['enable', 'reenable', 'unmask'];
 /** The exit codes of `systemctl` for a unit that is not active, and for one that does not exist. */
 const notActive = 3;
 const noSuchUnit = 5;
@@ -36,9 +37,18 @@ const scheduledShutdowns = new WeakMap<Swarm, Map<string, { cancel(): void }>>()
 
 const dockerUnit = 'docker.service';
 
-const startLimitHit = `Job for ${dockerUnit} failed because start of the service was attempted too often.
+function jobFailed(reason: string): string {
+  return `Job for ${dockerUnit} failed because ${reason}.
 See "systemctl status ${dockerUnit}" and "journalctl -xeu ${dockerUnit}" for details.
-To force a start use "systemctl reset-failed ${dockerUnit}"
+`;
+}
+
+function daemonJsonRefused(host: string, problem: string): string {
+  const hint = `swarmlab: Docker does not start with ${daemonJsonPath} on ${host}: ${problem}; correct the file, and start Docker again\n`;
+  return jobFailed('the control process exited with error code') + hint;
+}
+
+const startLimitHit = `${jobFailed('start of the service was attempted too often')}To force a start use "systemctl reset-failed ${dockerUnit}"
 followed by "systemctl start ${dockerUnit}" again.
 `;
 
@@ -82,7 +92,8 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
     if (call.options.has('no-block')) return;
     yield* inWorld(session, waitForUnit(swarm, host));
     if (unitState(session.swarm, host) !== 'failed') return;
-    call.errors.print(startLimitHit);
+    const problem = daemonJsonProblem(session.swarm.world, host);
+    call.errors.print(problem === undefined ? startLimitHit : daemonJsonRefused(host, problem));
     call.status = 1;
   }
 
@@ -107,7 +118,10 @@ export function systemdPrograms({ session }: ProgramContext): readonly Tool[] {
         if (state === 'active') yield* start(call, 'restart');
         return;
       case 'kill':
-        signalDaemon(swarm, shell.host, signalNumber(options.value('s') ?? 'TERM'));
+        sendSignal(call, swarm, signalNumber(options.value('s') ?? 'TERM'));
+        return;
+      case 'reload':
+        sendSignal(call, swarm, signalNumber('HUP'));
         return;
       case 'is-active':
       case 'status': {

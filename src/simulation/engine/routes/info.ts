@@ -1,5 +1,6 @@
 // The routes `/_ping`, `/version` and `/info`: the engine's properties and its role in the swarm (R-R217).
 
+import { describeDaemon } from '../../cluster/daemon/daemon-json.ts';
 import { advertisedIp } from '../../cluster/membership/address.ts';
 import { listenIp } from '../../cluster/membership/listen.ts';
 import { awaitsRestart } from '../../cluster/membership/restart.ts';
@@ -102,7 +103,7 @@ function remoteManagers(
 function* info(engine: Engine, { version }: RouteCall): Fiber<Reply> {
   const swarm = yield* swarmInfo(engine);
   const memory = volatileStateOf(engine);
-  const { hostname, platform, resources, engineLabels, plugins } = configOf(engine).description;
+  const { hostname, platform, resources, engineLabels, plugins } = describeDaemon(configOf(engine), memory);
   const containers = [...memory.daemon.containers.values()];
   const [running = 0, paused = 0] = ['running', 'paused'].map(
     (state) => containers.filter((container) => stateOf(container) === state).length,

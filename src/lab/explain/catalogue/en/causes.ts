@@ -19,6 +19,9 @@ export const causes = {
   hostAdded: (host: string) => `${host} is added and boots.`,
   imagesReconfigured: (host: string) => `${host} gets a new behaviour profile for its images.`,
   swarmFolderChanged: (host: string) => `/var/lib/docker/swarm is removed or restored on ${host}.`,
+  daemonJsonChanged: (host: string) => `/etc/docker/daemon.json is changed on ${host}.`,
+  daemonJsonRefused: (host: string, problem: string) =>
+    `The engine of ${host} does not start with its daemon.json: ${problem}.`,
   heartbeatTimeout: (node: string, silent: string) =>
     `The dispatcher times out waiting for ${node}: no heartbeat for ${silent}.`,
   imageOutOfMemory: (task: string, after: string, image: string) =>

@@ -38,7 +38,6 @@ export const promptTexts = {
   machineIsOff: (host: string) =>
     `this shell is on ${host}, which is off; use \`lab restart ${host}\`, or \`ssh\` to another machine`,
   noPreparation: 'the machines are ready for a swarm as they are: skip this step',
-  noDaemonJson: 'the simulated engines do not read daemon.json: skip this step',
   noHostsFile: 'the machines know each other by name, and do not read /etc/hosts: skip this step',
   ownContainerIds: 'container IDs differ in every run; `docker ps` lists those on this machine',
   notNeeded: 'a swarm does not depend on this command: skip this step',

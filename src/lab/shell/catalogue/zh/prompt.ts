@@ -31,7 +31,6 @@ export const promptTexts: PromptTexts = {
   machineIsOff: (host) =>
     `当前 shell 在 ${host} 上，而它已关机；请用 \`lab restart ${host}\`，或者 \`ssh\` 到另一台机器`,
   noPreparation: '这些机器无需准备就能组成集群：请跳过这一步',
-  noDaemonJson: '模拟的引擎不读取 daemon.json：请跳过这一步',
   noHostsFile: '这些机器可以直接用名称互相访问，不读取 /etc/hosts：请跳过这一步',
   ownContainerIds: '容器 ID 每次运行都不同；`docker ps` 会列出这台机器上的容器',
   notNeeded: '集群不依赖这条命令：请跳过这一步',
