@@ -130,7 +130,7 @@ function ignoredLoss({ kind, access }: DataIncident, session: Session): readonly
 function ignoredServers(servers: Writers, observer: DataObserver): readonly PropertyCaveat[] {
   const { service: name, source, machine } = lastWriter(servers);
   const caveat = { id: 'ignored-data', subject: name } as const;
-  const risk = `two servers have used the data directory of ${name} in ${source} at once, which can corrupt it`;
+  const risk = `two servers have run at once on the data directory of ${name} in ${source}, which can corrupt it`;
   if (observer.conflictsOf(name).length > 0)
     return [{ ...caveat, text: `${risk}, and no property checks that`, remedy: propertyRemedy(name) }];
   if (servers.every((each) => each.machine === machine)) return [];
