@@ -27,6 +27,7 @@ import { type HtmlFile, withHtmlFile } from '../html-file.ts';
 import { fileOrIncluded } from '../included.ts';
 import type { SweepFlags } from '../run-sweep.ts';
 import { textOptionsOf } from '../text-options.ts';
+import { hideVariedCredentials, shownArguments, shownValue } from './shown-values.ts';
 import type { ComparedTest, Variant, VariantResult } from './variant.ts';
 import { combinationsOf, settingsIn, type Values } from './variants.ts';
 
@@ -58,11 +59,14 @@ export function compareCommand(
     const results = await runAll(variants, test.command === 'run' ? {} : test.flags);
     checkResults(variants, results);
     const interruption = interruptionText(`${results.filter(Boolean).length} of ${variants.length} variants`);
+    hideVariedCredentials(combinations.flat());
     const rows = variants.map(({ file, varied }, i): Row => {
       const result = results[i] ?? { verdict: 'not tested', figures: [], problems: [] };
       const set = varied.filter((text) => !result.unchanged?.includes(text));
       const others = hasFiles ? files.filter((each) => each !== file) : [];
-      const values = (combinations[i] ?? []).map(([name, value]) => [name, value || '(as written)'] as const);
+      const values = (combinations[i] ?? []).map(
+        ([name, value]) => [name, shownValue(name, value) || '(as written)'] as const,
+      );
       // A variant of `run` continues after a violation, so its command must too, or it would print other figures.
       const keepsGoing =
         test.command === 'run' && result.failedProperties?.length && !args.includes('--keep-going');
@@ -80,7 +84,12 @@ export function compareCommand(
       };
     });
     const title = `${files.join(', ') || test.flags.swarm}`;
-    await report(title, rows, test, html && { file: html, command: commandOf(args, outputFlags) });
+    await report(
+      title,
+      rows,
+      test,
+      html && { file: html, command: commandOf(shownArguments(args), outputFlags) },
+    );
     await writeCsv?.(
       rows.flatMap((row) => (row.csv ?? [csvVerdict('', row)]).map((run) => [...row.values, ...run])),
     );

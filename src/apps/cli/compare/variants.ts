@@ -47,7 +47,7 @@ export function settingsIn(values: Values): readonly string[] {
 }
 
 /** Parses the values of one `--vary`. The list is CSV, as in Docker's flags, so a value with commas needs quotes. */
-function valuesOf(text: string): readonly string[] {
+export function valuesOf(text: string): readonly string[] {
   const name = settingName(text);
   const items = attempt(ParseFailure, () => readCsvRecord(text.slice(name.length + 1))) ?? [];
   if (items.every((item) => item === ''))
