@@ -4,4 +4,4 @@
  * A hash of the schema of the volatile (in-memory) state of the simulated machines. When a session that was
  * saved with an incompatible schema is loaded, their programs are restarted (docs/dev/determinism.md).
  */
-export const memoryForm = 'f112c6ea3d23';
+export const memoryForm = '732a16666aca';

@@ -48,7 +48,7 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas whose saved state still loads, as it is or after its migration. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    'f112c6ea3d23',
+    '732a16666aca',
     [
       '0bd446601808',
       '4b8e9c15499c',
