@@ -1,10 +1,11 @@
 // The default load balancer hides no loss that a client of real engines has had.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { propertyFailureText } from '../../src/lab/properties/failure.ts';
 import { runTest } from '../../src/tools/run/test.ts';
-import { filesBeside, readWorkload, workloadOf } from '../../src/tools/run/workload-file.ts';
+import { filesBeside, workloadOf } from '../../src/tools/run/workload-file.ts';
 import { inBothTiers, tierItems } from '../support/tiers.ts';
 import { losesRequests, phasesOf } from './real-swarm/request-losses.ts';
 import { recordingsOf } from './real-swarm/run.ts';
@@ -33,12 +34,11 @@ test.each(tierItems(losses, { inGate: ({ number }) => number <= 3 }))(
       sleep $2 & sleep 3; shift 2; "$@" >/dev/null; wait
       ((phase != ${number})) || exit 0
     }`;
-    const spec = readWorkload(path, 'script');
-    const text = spec.text.replace(/^during\(\).*/m, () => during);
+    const text = readFileSync(path, 'utf8').replace(/^during\(\).*/m, () => during);
     // Only some rollbacks lose requests (known-differences.ts).
     const seed = title.endsWith('with a rollback') ? '3' : '2';
     const { session } = await runTest(
-      { workload: workloadOf({ ...spec, text }, filesBeside(path)), seed },
+      { workload: workloadOf({ kind: 'script', file: path, text }, filesBeside(path)), seed },
       {},
     );
     expect(session.properties.failures.map(propertyFailureText)).toEqual([
