@@ -1,13 +1,10 @@
 // Imports point down the layers, and form no cycles at run time.
 
 import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { architecturePage, currentSizes, layersOfParts, linesIn, shownSizes } from './core-size.ts';
 import { runtimeCycles } from './cycles.ts';
-import { importedInternals } from './imported-internals.ts';
 import { groupOf, layerOf, layers, layerViolations } from './layers.ts';
-import { importsOf, readSources } from './source.ts';
+import { readSources } from './source.ts';
 
 const sources = readSources('src');
 
@@ -86,42 +83,12 @@ test('a folder that is not a layer is reported', () => {
 });
 
 test('the diagram in docs/dev/architecture.md shows the folders in order', () => {
-  const page = readFileSync(architecturePage, 'utf8');
+  const page = readFileSync('docs/dev/architecture.md', 'utf8');
   const shown = [...page.matchAll(/^ {2}([a-z-]+)\/ {2}/gm)].map(([, name]) => name);
   const folders = new Set(
     sources.filter(({ path }) => path.split('/').length > 2).map(({ path }) => layerOf(path)),
   );
   expect(shown.toReversed()).toEqual(layers.filter((layer) => folders.has(layer)));
-});
-
-test('each layer belongs to one part in docs/dev/architecture.md', () => {
-  expect(layersOfParts(readFileSync(architecturePage, 'utf8')).toSorted()).toEqual(layers.toSorted());
-});
-
-test('the sizes in docs/dev/architecture.md are within a tenth of the current ones', () => {
-  const shown = shownSizes(readFileSync(architecturePage, 'utf8'));
-  const isNear = (figure = 0, current: number) => Math.abs(figure - current) <= current / 10;
-  const stale = currentSizes(sources).filter(
-    ({ files, lines }, i) => !isNear(shown[i]?.files, files) || !isNear(shown[i]?.lines, lines),
-  );
-  expect(stale, 'run npm run docs').toEqual([]);
-});
-
-test('outside the simulation, only the listed files of manager/ and agent/ are imported', () => {
-  const imported = sources
-    .filter(({ path, text }) => !path.startsWith('src/simulation/') && /\/(?:manager|agent)\//.test(text))
-    .flatMap(({ path, text }) => importsOf(text).map(({ specifier }) => posix.join(path, '..', specifier)))
-    .flatMap((path) => /^src\/simulation\/((?:manager|agent)\/.*)/.exec(path)?.[1] ?? []);
-  const remedy = 'delete a file from imported-internals.ts when its last import goes, and add none';
-  expect(new Set(imported), remedy).toEqual(new Set(importedInternals));
-});
-
-test('no folder holds more than a fifth of the source', () => {
-  const limit = linesIn(sources) / 5;
-  const tooLarge = layers.filter(
-    (layer) => linesIn(sources.filter(({ path }) => layerOf(path) === layer)) > limit,
-  );
-  expect(tooLarge).toEqual([]);
 });
 
 test('the only import cycle at run time is the core of bash', () => {

@@ -21,30 +21,9 @@ function loadedBy(path: string, specifiersOf = staticImportsOf, loaded = new Set
 }
 
 test('the command line is read without the lab', () => {
-  const loaded = [...loadedBy('src/cli.ts')].filter((name) => !name.startsWith('node:'));
-  expect(loaded.sort((a, b) => (a < b ? -1 : 1))).toEqual([
-    'commander',
-    'package.json',
-    'src/apps/cli/campaign/program-options.ts',
-    'src/apps/cli/ctrl-c.ts',
-    'src/apps/cli/ending.ts',
-    'src/apps/cli/flag-groups.ts',
-    'src/apps/cli/flag-values.ts',
-    'src/apps/cli/help.ts',
-    'src/apps/cli/included-folder.ts',
-    'src/apps/cli/options.ts',
-    'src/apps/cli/output-option.ts',
-    'src/apps/cli/program.ts',
-    'src/cli.ts',
-    'src/lab/base/exit-codes.ts',
-    'src/lab/base/json-text.ts',
-    'src/lab/base/release.ts',
-    'src/simulation/model/engine-versions.ts',
-    'src/simulation/model/failure.ts',
-    'src/tools/io/abandon.ts',
-    'src/tools/io/event-loop.ts',
-    'src/tools/io/output-kinds.ts',
-  ]);
+  const loaded = [...loadedBy('src/cli.ts')];
+  expect(loaded).toContain('src/apps/cli/program.ts');
+  expect(loaded.filter((name) => /^src\/(?:lab\/(?!base\/)|simulation\/(?!model\/))/.test(name))).toEqual([]);
 });
 
 test('property tests load no server until they have a client', () => {

@@ -30,13 +30,11 @@ test.each([
 afterEach(() => void vi.unstubAllEnvs());
 
 test.each([
-  ['the gate', undefined, undefined, ['1']],
-  ['the full run', '1', undefined, ['2', '23']],
-  ['the gate after a change to one item', undefined, 'README.md\nlessons/2/en.md', ['1', '2']],
-])('a catalogue in %s', async (_, fullRun, changed, expected) => {
+  ['the gate', undefined, ['1']],
+  ['the full run', '1', ['2', '3']],
+])('a catalogue in %s', async (_, fullRun, expected) => {
   vi.stubEnv('FULL_RUN', fullRun);
-  vi.stubEnv('CHANGED_FILES', changed);
   // The module reads the tier when it is loaded, and each URL is loaded once.
   const { tierItems } = await import(/* @vite-ignore */ `${tiersFile}?${fullRun}`);
-  expect(tierItems(['1', '2', '23'], { pathOf: (item: string) => `lessons/${item}` })).toEqual(expected);
+  expect(tierItems(['1', '2', '3'])).toEqual(expected);
 });

@@ -9,12 +9,14 @@ import { examplePages, withCurrentOutput } from './examples.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 
-test.each(
-  tierItems(examplePages, { inGate: (path) => path.endsWith('/tutorial.md'), pathOf: (path) => path }),
-)('the examples of %s', inBothTiers, async (path) => {
-  needs('gnu');
-  expect(await withCurrentOutput(path, read(path))).toBe(read(path));
-});
+test.each(tierItems(examplePages, { inGate: (path) => path.endsWith('/tutorial.md') }))(
+  'the examples of %s',
+  inBothTiers,
+  async (path) => {
+    needs('gnu');
+    expect(await withCurrentOutput(path, read(path))).toBe(read(path));
+  },
+);
 
 test('the Chinese README has the examples of the English one', () => {
   const examples = (path: string) =>

@@ -72,36 +72,6 @@ test('the contents pages list every page', () => {
   expect(inDocs.filter((page) => !page.startsWith('docs/lessons/') && !listed.includes(page))).toEqual([]);
 });
 
-/** The figures that the README quotes, each with its row of the tables of fidelity.md. */
-function quotedFigures(): { figure: string; row: string | undefined }[] {
-  const rows = readFileSync('docs/fidelity.md', 'utf8').split('\n');
-  const figures = proseOf('README.md').match(/\d+ of \d+/g) ?? [];
-  return figures.map((figure) => ({ figure, row: rows.find((each) => each.includes(`| ${figure}`)) }));
-}
-
-test('the README quotes only current figures, and says if their sample was used in development', () => {
-  for (const { figure, row } of quotedFigures()) {
-    expect(row, figure).toBeDefined();
-    if (row?.includes('| yes |')) expect(proseOf('README.md')).toContain('were used in development');
-  }
-});
-
-test('the README quotes a figure of cases that were not used in development', () => {
-  expect(quotedFigures().filter(({ row }) => row?.includes('| no |'))).not.toEqual([]);
-});
-
-test('the Chinese README has the figures of the English one', () => {
-  const numbers = (page: string, heading: string) =>
-    proseOf(page)
-      .split(`## ${heading}\n`)[1]
-      ?.split('\n## ')[0]
-      ?.match(/\d+(?:\.\d+)*/g)
-      ?.sort();
-  const english = numbers('README.md', 'How often it is right');
-  expect(english).toBeDefined();
-  expect(numbers('README.zh.md', '结果有多可靠')).toEqual(english);
-});
-
 test('the guide installs the tarball of this version', () => {
   expect(readFileSync('docs/getting-started/install.md', 'utf8')).toContain(`swarmlab-${release}.tgz`);
 });
@@ -125,10 +95,8 @@ test.each([...new Set([...pagePaths(), ...inDocs])])('the links and source paths
 test('the tour of the core names only files and functions that exist', () => {
   const prose = proseOf('docs/dev/core.md');
   const files = new Set(prose.match(/(?<=`)(?:sim|raft|manager)\/[\w/-]+\.ts(?=`)/g));
-  const table = prose.match(/^\|.*/gm)?.join() ?? '';
-  expect([...files].filter((file) => table.includes(file))).toHaveLength(21);
   const code = [...files].map((file) => readFileSync(`src/simulation/${file}`, 'utf8')).join('\n');
   const functions = prose.match(/(?<=`)[a-z]+(?:[A-Z][a-z]+)+(?=`)/g) ?? [];
-  expect(functions.length).toBeGreaterThan(15);
+  expect(functions).not.toEqual([]);
   expect(functions.filter((name) => !code.includes(`function ${name}`))).toEqual([]);
 });

@@ -4,7 +4,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { firstFramePath, firstFrameText } from '../apps/web/first-frame.ts';
-import { architecturePage, withCurrentSizes } from '../architecture/core-size.ts';
 import { commandsPage } from '../lab/commands/reference-page.ts';
 import { library, update } from '../support/builds.ts';
 import { cliPage } from './cli-page.ts';
@@ -14,7 +13,6 @@ writeFileSync(firstFramePath, await firstFrameText());
 update(library);
 writeFileSync('docs/reference/cli.md', cliPage());
 writeFileSync('docs/reference/commands.md', commandsPage());
-writeFileSync(architecturePage, withCurrentSizes(readFileSync(architecturePage, 'utf8')));
 const chosen = process.argv.slice(2);
 for (const path of chosen.length > 0 ? chosen : examplePages) {
   try {

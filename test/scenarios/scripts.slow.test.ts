@@ -19,21 +19,17 @@ async function run(name: string, seed: string, invariants = false) {
   return { ...outcome, said };
 }
 
-describe.each(tierItems(scripts, { pathOf: (name) => `sim-scenarios/${name}` }))(
-  '%s',
-  inBothTiers,
-  (name) => {
-    test('passes, with or without observers', async () => {
-      const first = await run(name, '1');
-      expect(first.exitCode, first.said.slice(-500)).toBe(0);
-      // Only a run with invariants can say which of them it has left unchecked.
-      const { unchecked: _, ...watched } = await run(name, '1', true);
-      expect(watched).toEqual(first);
-    });
+describe.each(tierItems(scripts))('%s', inBothTiers, (name) => {
+  test('passes, with or without observers', async () => {
+    const first = await run(name, '1');
+    expect(first.exitCode, first.said.slice(-500)).toBe(0);
+    // Only a run with invariants can say which of them it has left unchecked.
+    const { unchecked: _, ...watched } = await run(name, '1', true);
+    expect(watched).toEqual(first);
+  });
 
-    test.each(['2', '3'])('passes with seed %s', async (seed) => {
-      const { exitCode, said } = await run(name, seed);
-      expect(exitCode, said.slice(-500)).toBe(0);
-    });
-  },
-);
+  test.each(['2', '3'])('passes with seed %s', async (seed) => {
+    const { exitCode, said } = await run(name, seed);
+    expect(exitCode, said.slice(-500)).toBe(0);
+  });
+});

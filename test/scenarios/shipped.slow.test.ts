@@ -28,23 +28,19 @@ test('another seed gives a different run', () => {
   expect(new Set(digests).size).toBe(2);
 });
 
-describe.each(tierItems(scenarios, { pathOf: ([name]) => `sim-scenarios/${name}` }))(
-  '%s',
-  inBothTiers,
-  (name, scenario) => {
-    test.each(name === long ? [] : ['2', '7'])('passes with seed %s', (seed) => {
-      expect(runScenario(scenario, { seed }).failure).toBeUndefined();
-    });
+describe.each(tierItems(scenarios))('%s', inBothTiers, (name, scenario) => {
+  test.each(name === long ? [] : ['2', '7'])('passes with seed %s', (seed) => {
+    expect(runScenario(scenario, { seed }).failure).toBeUndefined();
+  });
 
-    test('passes, and gives the same run for the same seed, observed or not', () => {
-      const seed = 'any text';
-      let [events, lines] = [0, 0];
-      const watched = runScenario(scenario, { seed, trace: () => events++, onLine: () => lines++ });
-      expect(watched.failure).toBeUndefined();
-      expect(watched.assertions).toBeGreaterThan(0);
-      expect(runScenario(scenario, { seed })).toEqual(watched);
-      expect(events).toBeGreaterThan(watched.events);
-      expect(lines).toBeGreaterThan(20);
-    });
-  },
-);
+  test('passes, and gives the same run for the same seed, observed or not', () => {
+    const seed = 'any text';
+    let [events, lines] = [0, 0];
+    const watched = runScenario(scenario, { seed, trace: () => events++, onLine: () => lines++ });
+    expect(watched.failure).toBeUndefined();
+    expect(watched.assertions).toBeGreaterThan(0);
+    expect(runScenario(scenario, { seed })).toEqual(watched);
+    expect(events).toBeGreaterThan(watched.events);
+    expect(lines).toBeGreaterThan(20);
+  });
+});

@@ -47,17 +47,13 @@ export function rotated<T>(items: readonly T[], count: number): T[] {
 export interface CatalogueOptions<T> {
   /** Selects the items of the gate. Default: the first one. */
   readonly inGate?: (item: T, index: number) => boolean;
-  /** The file or folder of an item, from the root. `npm run test:changed` also runs the item if that has changed. */
-  readonly pathOf?: (item: T) => string;
 }
 
 /** The items of a catalogue, such as lessons or screen sizes, that belong to this tier. The full run has the rest. */
 export function tierItems<T>(
   items: readonly T[],
-  { inGate = (_, index) => index === 0, pathOf }: CatalogueOptions<T> = {},
+  { inGate = (_, index) => index === 0 }: CatalogueOptions<T> = {},
 ): T[] {
   if (!items.some(inGate)) throw new Error('the gate needs an item of each catalogue');
-  const changed = process.env.CHANGED_FILES?.split('\n') ?? [];
-  const hasChanged = (path: string): boolean => changed.some((file) => `${file}/`.startsWith(`${path}/`));
-  return items.filter((item, i) => inGate(item, i) !== isFullRun || (pathOf && hasChanged(pathOf(item))));
+  return items.filter((item, i) => inGate(item, i) !== isFullRun);
 }

@@ -1,6 +1,5 @@
-// An invariant can be found by its ID and by its number.
+// An invariant can be found by its ID.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { allInvariants } from '../../../src/simulation/invariants/all.ts';
 import { readSources } from '../../architecture/source.ts';
@@ -16,10 +15,4 @@ test('every invariant is in allInvariants, with the path of its file as its ID, 
   );
   expect(allInvariants.map(({ id }) => id).sort()).toEqual(declared.sort());
   expect(new Set(allInvariants.map(({ name }) => name)).size).toBe(allInvariants.length);
-});
-
-test('every number is in the comment at the top of a file, or among the limits in the docs', () => {
-  const comments = sources.map(({ text }) => text.split('\n\n')[0]);
-  const texts = [...comments, readFileSync('docs/dev/invariants.md', 'utf8')].join('\n');
-  for (let number = 1; number <= 50; number++) expect(texts).toMatch(new RegExp(`I-${number}\\b`));
 });

@@ -68,10 +68,7 @@ function checkSteps(branch: PageBranch): string {
 const tableOf = (chapter: RecordedChapter) =>
   figuresOf({ ...chapter, subjects: [] }, undefined, en)[0]?.table;
 
-const pathOf = ({ name }: { readonly name: string }) =>
-  `sim-scenarios/${name}.${existsSync(`sim-scenarios/${name}.ts`) ? 'ts' : 'sh'}`;
-
-test.each(tierItems(included, { inGate: ({ name }) => name === 'tour', pathOf }))(
+test.each(tierItems(included, { inGate: ({ name }) => name === 'tour' }))(
   '$name $index passes, has its narration and its entries in order, and each chapter ends as it did in the run',
   inBothTiers,
   async (listed) => {

@@ -102,7 +102,6 @@ async function expectOutage(file: string, property: string, report: string) {
 describe.each(
   tierItems(readdirSync(folder), {
     inGate: (file) => file.startsWith('07-'),
-    pathOf: (file) => `test/tools/diagnosis/failing-systems/${file}`,
   }),
 )('%s', inBothTiers, (file) => {
   const script = readFileSync(folder + file, 'utf8');

@@ -34,9 +34,8 @@ test.each(['en', 'zh'] as const)('no goal is shown as a command that succeeds or
 const read = (folder: string, language: string) => readLesson(join(folder, `${language}.md`));
 const errorsOf = <Problem extends { readonly isWarning?: boolean }>(problems: readonly Problem[]) =>
   problems.filter(({ isWarning }) => !isWarning);
-const pathOf = ({ name }: { readonly name: string }) => `docs/lessons/${name}`;
 
-describe.each(tierItems(exercises, { pathOf }))('$name', inBothTiers, ({ number, folder }) => {
+describe.each(tierItems(exercises))('$name', inBothTiers, ({ number, folder }) => {
   test('is broken at the start, and its solution repairs it', async () => {
     expect(errorsOf(await playProblems(read(folder, 'en'), [String(number)]))).toEqual([]);
   });
@@ -78,7 +77,7 @@ describe.each(exercises)('$name', ({ name, folder }) => {
   });
 });
 
-describe.each(tierItems(lessons, { pathOf }))('$name', inBothTiers, ({ folder }) => {
+describe.each(tierItems(lessons))('$name', inBothTiers, ({ folder }) => {
   test.each(['en', 'zh'])('plays in %s', async (language) => {
     expect(errorsOf(await playProblems(read(folder, language), ['1']))).toEqual([]);
   });

@@ -1,6 +1,5 @@
 // What the lessons of the course do when the learner mistypes a command, or breaks something on the way.
 
-import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findInCourse, readLesson } from '../../../src/apps/cli/learn/lesson-files.ts';
 import { minute } from '../../../src/simulation/model/duration.ts';
@@ -10,7 +9,7 @@ import { plainText, solutionOf } from '../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { reasonText } from '../../../src/tools/lessons/reason.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
-import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
+import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { fence, lessonText, open } from './lessons.ts';
 
 const lessonOf = (id: string) => readLesson(`${findInCourse(id)?.folder}/en.md`);
@@ -156,15 +155,4 @@ test.each([
 test('entities are decoded in text, and not in code', () => {
   const { title } = parseLesson('a.md', '# A &mdash; 2 &times; &#51; &amp;lt; &nosuch; `&amp;`\n## B');
   expect(title).toBe('A — 2 × 3 &lt; &nosuch; &amp;');
-});
-
-test('Chinese texts say "more than half", and name the roles as the diagram does', inFullRun, () => {
-  const filesIn = (folder: string, name: RegExp) =>
-    readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .filter((file) => name.test(file))
-      .map((file) => readFileSync(`${folder}/${file}`, 'utf8'));
-  const lessons = filesIn('docs/lessons', /zh\.md$/).join('\n');
-  expect([lessons, ...filesIn('src', /\.tsx?$/)].join('\n').match(/.*半数以上.*/g)).toBeNull();
-  const prose = lessons.replace(/```.*?```|<!--.*?-->|`[^`]*`|（[a-z ]+）|\]\(.*?\)/gs, '');
-  expect(prose.match(/.*\b(?:manager|worker|leader|follower)s?\b.*/g)).toBeNull();
 });

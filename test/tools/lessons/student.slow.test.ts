@@ -13,7 +13,6 @@ import { openPageDesk } from './page-desk.ts';
 
 const folders = tierItems(readdirSync('docs/lessons'), {
   inGate: (folder) => folder.startsWith('e01'),
-  pathOf: (folder) => `docs/lessons/${folder}`,
 });
 
 test.each(folders)('%s survives a clumsy student', inBothTiers, async (folder) => {

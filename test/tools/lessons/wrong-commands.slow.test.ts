@@ -55,7 +55,6 @@ const lessonsAndKinds = tierItems(
   readdirSync('docs/lessons').flatMap((folder) => kinds.map((kind) => ({ folder, kind }))),
   {
     inGate: ({ folder, kind }) => folder.startsWith('05') && kind === 'another step',
-    pathOf: ({ folder }) => `docs/lessons/${folder}`,
   },
 );
 

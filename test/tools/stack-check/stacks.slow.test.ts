@@ -29,7 +29,6 @@ const adviceOnly = ['no-room', 'postgres-18', 'update-without-check', 'web-on-on
 test.each(
   tierItems(filesIn('weak'), {
     inGate: ([file]) => file === 'database-anywhere',
-    pathOf: ([file]) => `test/tools/stack-check/weak/${file}.yml`,
   }),
 )('%s has the expected findings, each with a fix or advice', inBothTiers, async (file, text) => {
   const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
@@ -44,7 +43,6 @@ test.each(
 test.each(
   tierItems(filesIn('sound'), {
     inGate: ([file]) => file === 'cloud-with-cache',
-    pathOf: ([file]) => `test/tools/stack-check/sound/${file}.yml`,
   }),
 )('%s has no findings', inBothTiers, async (_, text) => {
   expect(await weaknessesOf(text)).toEqual([]);

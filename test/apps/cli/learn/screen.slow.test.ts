@@ -69,7 +69,7 @@ const plays = course()
   .filter(({ isExercise }) => !isExercise)
   .flatMap((entry) => ['en', 'zh'].map((language) => ({ ...entry, language })));
 
-test.each(tierItems(plays, { pathOf: ({ name }) => `docs/lessons/${name}` }))(
+test.each(tierItems(plays))(
   '$name in $language ends each step with its verdict and its reason in sight',
   inBothTiers,
   async ({ folder, language }) => {
