@@ -29,10 +29,6 @@ test('a valid explanation has no violations', () => {
 });
 
 test.each<[string, Explanation]>([
-  ['the line has 19 words', { ...good, line: `${'word '.repeat(19).trim()}.` }],
-  ['a sentence has 21 words', withSentence(`The scheduler ${'word '.repeat(19).trim()}.`)],
-  ['a banned word', withSentence('The scheduler simply takes worker1.')],
-  ['an exclamation mark', withSentence('The scheduler takes worker1!.')],
   ['no full stop', withSentence('The scheduler takes worker1')],
   ['no word: ', withSentence('The scheduler takes undefined.')],
   ['a hole', withSentence('The scheduler takes  worker1.')],

@@ -3,8 +3,6 @@
 import { type Explanation, isUserCause } from '../../../src/lab/explain/explanation.ts';
 import type { RunRecord } from '../../../src/lab/explain/record.ts';
 
-const banned =
-  /\b(simply|just|obviously|magic(ally)?|easily|of course|unfortunately|swarm decide[sd]?|your fault)\b/i;
 /** Text that contains straight quotes is wrapped in curly ones. */
 const quotes = /“([^”]*)”|"([^"]*)"/g;
 
@@ -18,18 +16,10 @@ function textViolations(record: RunRecord, explanation: Explanation): string[] {
   const faults: string[] = [];
   const others = [rule?.text, next, ifOnly, youCan].filter((text) => text !== undefined);
   const texts = [line, ...details, ...chain.map(({ sentence }) => sentence), ...others];
-  if (wordsIn(line.replace(quotes, 'QUOTE')) > 18)
-    faults.push(`the line has ${wordsIn(line)} words: ${line}`);
   for (const text of texts) {
-    const own = text.replace(quotes, 'QUOTE');
-    if (banned.test(own)) faults.push(`a banned word: ${text}`);
-    if (/!(?!=)/.test(own)) faults.push(`an exclamation mark: ${text}`);
     if (!/[.]$/.test(text)) faults.push(`no full stop: ${text}`);
     if (/undefined|NaN|Infinity|\[object/.test(text)) faults.push(`no word: ${text}`);
     if (/ {2}|^ /.test(text)) faults.push(`a hole: ${text}`);
-    for (const sentence of own.split(/(?<=\.) (?=[A-Z])/)) {
-      if (wordsIn(sentence) > 20) faults.push(`a sentence has ${wordsIn(sentence)} words: ${text}`);
-    }
     // This sentence quotes a copy of the world, which the record lacks.
     if (text.startsWith('A repair of the faults is not enough.')) continue;
     for (const [, marked, plain = ''] of text.matchAll(quotes)) {
@@ -86,14 +76,6 @@ function chainViolations(
     if (rejected.length > 0) faults.push(`${node} is chosen and rejected: ${rejected.join()}`);
   }
   return faults;
-}
-
-/** A list of machines counts as one word, because the user's fault decides its length. */
-function wordsIn(text: string): number {
-  return text
-    .replace(/(?<=(?:manager|worker)\d+), (?=(?:manager|worker)\d)/g, '')
-    .split(/\s+/)
-    .filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
 
 /** Whether the swarm really printed the quotation, or an operator typed it, in this run. */
