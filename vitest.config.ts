@@ -1,5 +1,5 @@
-// `npm run test:slow` runs the files named `*.slow.test.ts`: those that take more than three seconds, or need a build,
-// a browser, Redis or a Docker client. `npm test` runs all others.
+// The files named `*.slow.test.ts` take more than three seconds, or need a build, a browser, Redis or a Docker client.
+// `npm test` runs all others.
 
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';

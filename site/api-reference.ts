@@ -1,4 +1,4 @@
-// `npm run docs:api`: writes the reference of each entry point from its type declarations in dist/, and a page of the
+// `npm run regenerate -- api`: writes the reference of each entry point from its type declarations in dist/, and a page of the
 // types that they mention and do not export. The pages are committed, so that installing swarmlab needs no TypeDoc.
 // With `--check`, it fails if a page is out of date instead.
 
@@ -53,7 +53,7 @@ for (const { path, lead } of pages) {
   const page = withIndex(withExactAnchors(basename(path), drafts), lead);
   if (!process.argv.includes('--check')) writeFileSync(path, page);
   else if (page !== readFileSync(path, 'utf8')) {
-    process.stderr.write(`${path} is out of date: run npm run docs:api\n`);
+    process.stderr.write(`${path} is out of date: run npm run regenerate -- api\n`);
     process.exitCode = 1;
   }
 }

@@ -25,7 +25,7 @@ export const entryPoints: ReadonlyMap<string, string> = new Map([
   ['src/simulation/raft/index.ts', 'swarmlab/raft'],
 ]);
 
-/** The folder of the API reference, which `npm run docs:api` writes. */
+/** The folder of the API reference, which `npm run regenerate -- api` writes. */
 export const apiFolder = 'docs/reference/api/';
 
 /** The page of the types that exports mention, and that are not exported. */

@@ -10,11 +10,11 @@ test('the recorded schemas of saved sessions match the types', inFullRun, () => 
   const current = currentForms();
   expect(
     current.lasting,
-    'The durable schema of saved sessions has changed. Add a migration to src/lab/session/migrations.ts, then run `npm run forms`.',
+    'The durable schema of saved sessions has changed. Add a migration to src/lab/session/migrations.ts, then run `npm run regenerate -- forms`.',
   ).toBe(recorded.lasting);
   expect(
     current.memory,
-    'The volatile schema has changed, so the programs of saved sessions will restart. Run `npm run forms`, which updates src/simulation/cluster/memory-form.ts.',
+    'The volatile schema has changed, so the programs of saved sessions will restart. Run `npm run regenerate -- forms`, which updates src/simulation/cluster/memory-form.ts.',
   ).toBe(recorded.memory);
-  expect(memoryForm, 'Run `npm run forms`.').toBe(nameOf(recorded.memory));
+  expect(memoryForm, 'Run `npm run regenerate -- forms`.').toBe(nameOf(recorded.memory));
 });

@@ -1,5 +1,5 @@
-// Derives the schemas of a saved session from its types: every reachable field with its type. As `npm run forms`, it
-// records them. docs/dev/determinism.md says what to do when one changes.
+// Derives the schemas of a saved session from its types: every reachable field with its type. As a program, it
+// records them (`npm run regenerate -- forms`). docs/dev/determinism.md says what to do when one changes.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -16,7 +16,7 @@ const uses: readonly (readonly [use: RegExp, features: string])[] = [
 
 /** These do not run under Vitest, or leave the question to the tests that use them. */
 const exempt =
-  /^test\/(?:bench\/|last-release\/examples\.ts|support\/installed\.ts|docs\/project\.ts|architecture\/platforms)/;
+  /^test\/(?:bench\/|soak\/|last-release\/examples\.ts|support\/installed\.ts|docs\/project\.ts|architecture\/platforms)/;
 
 function undeclared({ path, text }: Source): string[] {
   return uses.flatMap(([use, features]) => {

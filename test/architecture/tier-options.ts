@@ -3,7 +3,7 @@
 import { type ESTree, parseSync, Visitor } from 'vite';
 
 /** The exports of `test/support/tiers.ts` whose values depend on the tier. */
-const tierNames = ['cases', 'caseCount', 'caseSeeds', 'tierItems', 'rotated', 'isFullRun'];
+const tierNames = ['cases', 'caseCount', 'caseSeeds', 'tierItems', 'rotated', 'isFullRun', 'isSoak'];
 
 type Span = Pick<ESTree.Node, 'start' | 'end'>;
 
@@ -37,7 +37,7 @@ export function testsWithoutTier(file: string, source: string): ESTree.CallExpre
     Identifier: (node) => void mentions.push(node),
   }).visit(parseSync(file, source).program);
   const hasTier = ({ arguments: [, options] }: ESTree.CallExpression): boolean =>
-    options?.type === 'Identifier' && ['inBothTiers', 'inFullRun'].includes(options.name);
+    options?.type === 'Identifier' && ['inBothTiers', 'inFullRun', 'inSoak'].includes(options.name);
   const found = new Set<ESTree.CallExpression>();
   // The loop also visits what it adds.
   for (const name of names) {

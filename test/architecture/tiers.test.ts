@@ -30,11 +30,13 @@ test.each([
 afterEach(() => void vi.unstubAllEnvs());
 
 test.each([
-  ['the gate', undefined, ['1']],
-  ['the full run', '1', ['2', '3']],
-])('a catalogue in %s', async (_, fullRun, expected) => {
-  vi.stubEnv('FULL_RUN', fullRun);
+  ['the gate', 'NEITHER', ['a'], [2, 2]],
+  ['the full run', 'FULL_RUN', ['b', 'c'], [2, 10]],
+  ['the soak', 'SOAK', ['b', 'c'], [8, 100]],
+])('a catalogue and the samples in %s', async (_, variable, items, counts) => {
+  for (const name of ['FULL_RUN', 'SOAK', 'CASES']) vi.stubEnv(name, name === variable ? '1' : undefined);
   // The module reads the tier when it is loaded, and each URL is loaded once.
-  const { tierItems } = await import(/* @vite-ignore */ `${tiersFile}?${fullRun}`);
-  expect(tierItems(['1', '2', '3'])).toEqual(expected);
+  const { tierItems, caseCount } = await import(/* @vite-ignore */ `${tiersFile}?${variable}`);
+  expect(tierItems(['a', 'b', 'c'])).toEqual(items);
+  expect([caseCount(2, 8), caseCount(2, 100)]).toEqual(counts);
 });

@@ -2,14 +2,13 @@
 
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { caseSeeds, cases, inBothTiers } from '../support/tiers.ts';
+import { caseSeeds, inSoak } from '../support/tiers.ts';
 import { auditWorkload } from './auditor.ts';
 import { hasData } from './incident.ts';
 
 const isOnlyFixes = process.env.ONLY_FIXES !== undefined;
 
-test('few workloads have a false claim, or lack a cause, and no fix does harm', inBothTiers, async () => {
-  const seeds = caseSeeds(1, 500);
+async function audit(seeds: readonly number[]): Promise<void> {
   const silent = new Map<number, string>();
   const wrong = { incidents: new Map<number, string>(), histories: new Map<number, string>() };
   const checked = new Map<string, number>();
@@ -49,8 +48,12 @@ test('few workloads have a false claim, or lack a cause, and no fix does harm', 
   );
   expect(checked.size).toBeGreaterThan(isOnlyFixes ? 0 : 10);
   expect(grave.length, grave.join('\n\n')).toBe(0);
-  expect(total, [...wrong.incidents.values(), ...wrong.histories.values()].join('\n\n')).toBeLessThanOrEqual(
-    isOnlyFixes ? 0 : cases(0, 0.02 * seeds.length),
-  );
+  expect(total, [...wrong.incidents.values(), ...wrong.histories.values()].join('\n\n')).toBe(0);
   expect(silent.size, [...silent.values()].join('\n\n')).toBeLessThanOrEqual(Math.ceil(0.1 * seeds.length));
-});
+}
+
+test('the first workload has no false claim, and no fix does harm', () => audit([1]));
+
+test('no workload has a false claim, few lack a cause, and no fix does harm', inSoak, () =>
+  audit(caseSeeds(10)),
+);

@@ -1,69 +1,31 @@
-// Startup benchmark: the CPU time of small first runs of the built package, relative to `node -e 0`. The limits are
-// fixed, so that a slow drift over several releases shows.
+// Small first runs, beside bare Node.js. That reference never changes, so a slow drift over several releases shows.
 
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import type { BenchRow } from './budget.ts';
-import { sized } from './size.ts';
-
-const rounds = sized(11, 1);
+import type { Benchmark } from './benchmark.ts';
+import { cpuTime, program, swarmlab, written } from './processes.ts';
 
 const steps = "lab.service.create('web', { image: 'nginx', replicas: 2 }); lab.untilConverged('web');";
 const cluster = '{ managers: 1, workers: 1 }';
-const files = {
-  'small.sh': 'docker service create --name web --replicas 2 nginx\ndocker service ls\n',
-  'small.ts': `export default { title: 'Small', cluster: ${cluster}, script(lab) { ${steps} } };`,
-  'lab.mjs': `import { createLab } from 'swarmlab'; const lab = createLab(${cluster}); ${steps}`,
-  'testing.mjs': "import 'swarmlab/testing';",
-};
+const script = 'docker service create --name web --replicas 2 nginx\ndocker service ls\n';
+const scenario = `export default { title: 'Small', cluster: ${cluster}, script(lab) { ${steps} } };`;
+const lab = `import { createLab } from 'swarmlab'; const lab = createLab(${cluster}); ${steps}`;
 
-const cli = resolve('dist/cli.js');
+export const smallScript = swarmlab('run', written('small.sh', script));
+
 const starts = [
-  { what: '--help', args: [cli, '--help'], atMost: 2.2 },
-  { what: 'a small .sh script', args: [cli, 'run', 'small.sh'], atMost: 6.5 },
-  { what: 'a small .ts scenario', args: [cli, 'run', 'small.ts'], atMost: 5.5 },
-  { what: 'a small createLab program', args: ['lab.mjs'], atMost: 4.5 },
-  { what: 'an import of swarmlab/testing', args: ['testing.mjs'], atMost: 5.5 },
-];
+  ['script', 'a script of two commands', smallScript, 6.5],
+  ['scenario', 'a small scenario', swarmlab('run', written('small.ts', scenario)), 5.5],
+  ['lab', 'a small `createLab` program', program(lab), 4.5],
+  ['testing', 'an import of `swarmlab/testing`', program("import 'swarmlab/testing';"), 5.5],
+] as const;
 
-export async function benchStart(): Promise<BenchRow[]> {
-  const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bench-'));
-  mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(resolve('.'), join(folder, 'node_modules/swarmlab'));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const references: number[] = [];
-  const times = starts.map((): number[] => []);
-  // Interleave the runs, so that a slowdown of the machine affects all equally.
-  for (let round = 0; round < rounds; round++) {
-    references.push(timeOf(folder, ['-e', '0']));
-    for (const [i, { args }] of starts.entries()) times[i]?.push(timeOf(folder, args));
-  }
-  rmSync(folder, { recursive: true });
-  return starts.map(({ what, atMost }, i) => {
-    const time = median(times[i] ?? []);
-    const ratio = time / median(references);
-    return {
-      name: `start: ${what}`,
-      figure: `${time.toFixed(0)} ms`,
-      ratio: `${ratio.toFixed(1)} times`,
-      value: ratio,
-      atMost,
-    };
-  });
-}
-
-/** The user and system time of a process of Node.js, in milliseconds. */
-function timeOf(cwd: string, args: readonly string[]): number {
-  const script = 'TIMEFORMAT="%U %S"; time "$@" >/dev/null';
-  const options = { cwd, encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } } as const;
-  const { status, stderr } = spawnSync('bash', ['-c', script, 'bash', process.execPath, ...args], options);
-  if (status !== 0) throw new Error(`node ${args.join(' ')} failed: ${stderr}`);
-  const [user, system] = stderr.trim().split(/\s/).slice(-2);
-  return (Number(user) + Number(system)) * 1_000;
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
-}
+export const besideBareNode = starts.map(
+  ([name, description, command, budget]): Benchmark => ({
+    name: `start/${name}`,
+    description,
+    workload: () => cpuTime('.', command),
+    reference: () => cpuTime('.', { args: ['-e', '0'] }),
+    referenceName: '`node -e 0`',
+    budget,
+    rounds: 11,
+  }),
+);

@@ -19,7 +19,7 @@ function declaredExports(file: string): string[] {
 test.each([...entryPoints])('the API reference has exactly the exports of %s', (source, name) => {
   const headings = readFileSync(apiPagePath(name), 'utf8').match(/(?<=^### ).*/gm) ?? [];
   const documented = headings.map((heading) => heading.replace(/\W/g, ''));
-  expect(new Set(documented), 'run npm run docs:api').toEqual(new Set(declaredExports(source)));
+  expect(new Set(documented), 'run npm run regenerate -- api').toEqual(new Set(declaredExports(source)));
 });
 
 const pages = [...[...entryPoints.values()].map(apiPagePath), supportingTypesPath];

@@ -1,4 +1,4 @@
-// Every example of the manual runs, and prints what its page shows. `npm run docs PAGE` updates the output.
+// Every example of the manual runs, and prints what its page shows. `npm run regenerate -- PAGE` updates the output.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

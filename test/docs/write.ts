@@ -1,4 +1,4 @@
-// `npm run docs [PAGE...]`: writes the generated pages, the playground's first frame, and the output of the examples in
+// `npm run regenerate -- docs [PAGE...]`: writes the generated pages, the playground's first frame, and the output of the examples in
 // the given pages or in all.
 
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -4,9 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { parseUsage, type Usage, usageFlags } from '../bench/cli-run.ts';
 
 /** The folders of two builds. Each has `dist`. */
 export interface Builds {
@@ -30,7 +28,6 @@ export interface Ending {
   readonly code: number;
   readonly out: string;
   readonly err: string;
-  readonly usage: Usage;
 }
 
 /** Ends a process that hangs. In milliseconds. */
@@ -38,21 +35,20 @@ export const timeout = 20 * 60_000;
 
 /** @throws Error if a signal ends the process */
 export async function node(cwd: string, args: readonly string[], input = ''): Promise<Ending> {
-  const child = spawn(process.execPath, [...usageFlags, ...args], {
+  const child = spawn(process.execPath, args, {
     cwd,
     env: { ...process.env, NODE_OPTIONS: '', LC_ALL: 'C', TMPDIR: cwd, XDG_STATE_HOME: cwd },
-    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
     timeout,
     killSignal: 'SIGKILL',
   });
   child.stdin.end(input);
-  const outputs = child.stdio.slice(1).filter((stream) => stream instanceof Readable);
-  const [[code, signal], out = '', err = '', usage = ''] = await Promise.all([
+  const [[code, signal], out, err] = await Promise.all([
     once(child, 'close'),
-    ...outputs.map((stream) => text(stream)),
+    text(child.stdout),
+    text(child.stderr),
   ]);
   if (signal !== null) throw new Error(`${signal} ended ${args.join(' ')} in ${cwd}: ${err}`);
-  return { code, out, err, usage: parseUsage(usage) };
+  return { code, out, err };
 }
 
 export function swarmlab(build: string, cwd: string, args: readonly string[], input = ''): Promise<Ending> {

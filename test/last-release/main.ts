@@ -1,13 +1,12 @@
-// `npm run last-release -- [--old COMMIT] [--new COMMIT] [--example NAME]... [PART...]`: compares the build of the
-// checkout with the last release, or two commits with each other. FIRST_SEED moves the sample of workloads, and CASES
-// sets its size.
+// `npx tsx test/last-release/main.ts [--old COMMIT] [--new COMMIT] [--example NAME]... [PART...]`: compares the build of
+// the checkout with the last release, or two commits with each other. FIRST_SEED moves the sample of workloads, and
+// CASES sets its size.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { buildOfCommit } from '../bench/baseline.ts';
-import { compareCosts } from './costs.ts';
+import { buildOfCommit } from './build.ts';
 import { compareExamples } from './examples.ts';
 import { changedExamples, changedVerdicts, lastRelease } from './known-differences.ts';
 import { compareVerdicts } from './verdicts.ts';
@@ -15,7 +14,6 @@ import { compareVerdicts } from './verdicts.ts';
 const parts = [
   { name: 'verdicts', compare: compareVerdicts, known: changedVerdicts },
   { name: 'examples', compare: compareExamples, known: changedExamples },
-  { name: 'costs', compare: compareCosts, known: [] },
 ];
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);

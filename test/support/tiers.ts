@@ -1,24 +1,29 @@
-// The two tiers of tests. The gate protects a change, and the full run (`FULL_RUN=1`) protects a release. The full run
-// makes only the runs that the gate does not.
+// The three tiers of tests. The gate protects a change, and the full run (`FULL_RUN=1`) protects a release. The full run
+// makes only the runs that the gate does not. The soak (`SOAK=1`) repeats the generated tests of the full run with
+// large samples, and `.ci/soak` gives it fresh seeds.
 //
 // A test without options belongs to the gate. With `inFullRun` it belongs to the full run. With `inBothTiers` it
-// runs in both, and the functions below give it other cases in each.
+// runs in both, and the functions below give it other cases in each. With `inSoak` only the soak runs it.
 
 import { createHash } from 'node:crypto';
 import process from 'node:process';
 
-export const isFullRun = process.env.FULL_RUN !== undefined;
+export const isSoak = process.env.SOAK !== undefined;
+
+/** It is true in the soak too. */
+export const isFullRun = isSoak || process.env.FULL_RUN !== undefined;
 
 export const inFullRun = { tags: ['full'] };
 export const inBothTiers = { tags: ['both'] };
+export const inSoak = { tags: ['soak'] };
 
 /** The settings with which Vitest selects the tests of the tier. */
 export const tierSettings = {
-  tags: [{ name: 'full' }, { name: 'both' }],
-  tagsFilter: [isFullRun ? 'full || both' : '!full'],
+  tags: [{ name: 'full' }, { name: 'both' }, { name: 'soak' }],
+  tagsFilter: [isSoak ? 'full || both || soak' : cases('!full && !soak', 'full || both')],
 };
 
-/** The seed of every generated input. `.ci/full` passes its `FIRST_SEED`. */
+/** The seed of every generated input. */
 export const firstSeed = Number(process.env.FIRST_SEED ?? cases(1, 1001));
 
 /** The fixed cases of a test in each tier, or their size. */
@@ -26,20 +31,24 @@ export function cases<T>(ofGate: T, ofFullRun: T): T {
   return isFullRun ? ofFullRun : ofGate;
 }
 
-/** The number of generated cases. `CASES` overrides it, for a longer search by hand. */
-export function caseCount(ofGate: number, ofFullRun = ofGate): number {
-  return Number(process.env.CASES ?? cases(ofGate, ofFullRun));
+/**
+ * The number of generated cases. The full run takes a tenth of the soak's, and no fewer than the gate.
+ * `CASES` overrides it, for a search by hand.
+ */
+export function caseCount(ofGate: number, ofSoak = ofGate): number {
+  const ofFullRun = Math.max(ofGate, Math.ceil(ofSoak / 10));
+  return Number(process.env.CASES ?? (isSoak ? ofSoak : cases(ofGate, ofFullRun)));
 }
 
 /** Consecutive seeds, from `firstSeed` on. */
-export function caseSeeds(ofGate: number, ofFullRun: number): number[] {
-  return Array.from({ length: caseCount(ofGate, ofFullRun) }, (_, i) => firstSeed + i);
+export function caseSeeds(ofGate: number, ofSoak = ofGate): number[] {
+  return Array.from({ length: caseCount(ofGate, ofSoak) }, (_, i) => firstSeed + i);
 }
 
 /** `count` of the items, for a list that is too long even for the full run. Another `firstSeed` selects others. */
 export function rotated<T>(items: readonly T[], count: number): T[] {
   const step = Math.ceil(items.length / count);
-  // Nightly seeds are round numbers apart, so the seed itself would always give the same remainder.
+  // Seeds that are round numbers apart would always give the same remainder.
   const offset = createHash('sha256').update(String(firstSeed)).digest().readUInt32BE();
   return items.filter((_, i) => (i + offset) % step === 0);
 }

@@ -1,4 +1,4 @@
-// `npm run forms` updates the constant in this file.
+// `npm run regenerate -- forms` updates the constant in this file.
 
 /**
  * A hash of the schema of the volatile (in-memory) state of the simulated machines. When a session that was

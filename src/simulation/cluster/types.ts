@@ -368,7 +368,7 @@ export type ContainerCommand =
 
 /**
  * Everything that a machine can receive from outside the world.
- * @public `npm run forms` finds it by its name.
+ * @public `npm run regenerate -- forms` finds it by its name.
  */
 export type SwarmCommand = NodeCommand | RequestsCommand;
 

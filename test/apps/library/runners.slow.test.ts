@@ -1,4 +1,4 @@
-// The built package in real test runners. The step `runners` of the full run sets TEST_RUNNERS to a `node_modules` with
+// The built package in real test runners. The step `runners` of `.ci/compatibility` sets TEST_RUNNERS to a `node_modules` with
 // Jest, and with the oldest or the newest supported versions.
 
 import { spawnSync } from 'node:child_process';

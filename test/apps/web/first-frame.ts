@@ -1,4 +1,4 @@
-// The page shows a stored frame of its first world while the simulation is still loading. `npm run docs` writes it.
+// The page shows a stored frame of its first world while the simulation is still loading. `npm run regenerate -- docs` writes it.
 
 import { firstCommand, firstPlan } from '../../../src/apps/web/first-plan.ts';
 import type { Frame } from '../../../src/apps/web/protocol.ts';

@@ -1,11 +1,11 @@
 // An explanation starts at the commands and faults that made its facts true, and says why a rule did not apply.
 
 import { expect, test } from 'vitest';
-import { playSession } from '../../bench/causes.ts';
-import { basic, further } from '../../bench/mistakes.ts';
 import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainerAfter } from './explainer.ts';
+import { basic, further } from './planted/mistakes.ts';
+import { playSession } from './planted/session.ts';
 
 test.each(
   tierItems(

@@ -7,11 +7,11 @@ import { changeService, withChangedSpec } from '../../../src/lab/explain/future/
 import { testedRemedy } from '../../../src/lab/explain/future/trial.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
-import { followAdvice } from '../../bench/follow-advice.ts';
-import { brokenSystem } from '../../bench/neighbours.ts';
 import { inBothTiers, tierItems } from '../../support/tiers.ts';
 import { explainerAfter } from './explainer.ts';
 import { play } from './harness.ts';
+import { followAdvice } from './planted/follow-advice.ts';
+import { brokenSystem } from './planted/neighbours.ts';
 
 const create = 'docker service create -d --name';
 const update = 'docker service update -d';

@@ -13,8 +13,6 @@ import { isTerminal, TaskState } from '../../../src/simulation/model/state.ts';
 import { reader } from '../../../src/simulation/store/store.ts';
 import { caseCount, inFullRun } from '../../support/tiers.ts';
 
-/** `.ci/full` has no time limit. */
-
 function start(seed: number, managers: number, workers = 0): Run {
   return new Run({
     kind: 'cluster',

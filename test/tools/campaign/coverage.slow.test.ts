@@ -7,10 +7,10 @@ import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { firstFailingRun, flaws, runBudget } from '../../bench/flaws.ts';
 import { withSteps } from '../../support/report-steps.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
+import { firstFailingRun, flaws, runBudget } from './flaws.ts';
 import { casesOf, script } from './harness.ts';
 
 const { folder, write } = temporaryFolder();
@@ -38,7 +38,7 @@ const property = ['web.running >= 1 within 2m'];
 
 describe('the search', () => {
   test.each(flaws)('a default campaign finds $name', inFullRun, async (flaw) => {
-    expect(await firstFailingRun(flaw, 100)).toBeLessThanOrEqual(runBudget(flaw));
+    expect(await firstFailingRun(flaw, 1)).toBeLessThanOrEqual(runBudget(flaw));
   });
 
   test('one seed hits a machine of each class with a long loss and with each other kind', async () => {

@@ -1,4 +1,4 @@
-// What the report of a long run leaves out. The full run compares its cost with that of the last release.
+// What the report of a long run leaves out.
 
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

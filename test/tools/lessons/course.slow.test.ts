@@ -9,7 +9,7 @@ import { commandBlocks, isExercise, plainText, questionOf } from '../../../src/t
 import { shapeProblems, translationProblem } from '../../../src/tools/lessons/lint.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { causesOf, hasVariants, variantOf } from '../../../src/tools/lessons/variant.ts';
-import { inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
+import { cases, inBothTiers, inFullRun, tierItems } from '../../support/tiers.ts';
 import { open } from './lessons.ts';
 
 const lessons = course().filter(({ isExercise }) => !isExercise);
@@ -37,7 +37,10 @@ const errorsOf = <Problem extends { readonly isWarning?: boolean }>(problems: re
 
 describe.each(tierItems(exercises))('$name', inBothTiers, ({ number, folder }) => {
   test('is broken at the start, and its solution repairs it', async () => {
-    expect(errorsOf(await playProblems(read(folder, 'en'), [String(number)]))).toEqual([]);
+    const lesson = read(folder, 'en');
+    // Consecutive seeds take each cause in turn.
+    const seeds = Array.from({ length: cases(1, causesOf(lesson).length) }, (_, i) => String(number + i));
+    expect(errorsOf(await playProblems(lesson, seeds))).toEqual([]);
   });
 });
 

@@ -1,4 +1,4 @@
-// Plays every lesson with wrong commands in the playground's worker. The feedback must be true after each and a minute
+// Plays lessons with wrong commands in the playground's worker. The feedback must be true after each and a minute
 // later, a dead end must be one, and the main button must end the step, or say what is missing. A restart must
 // then end it.
 
@@ -21,7 +21,7 @@ import { mixUps, slipsOf } from '../../../src/tools/lessons/slips.ts';
 import { isHarmless } from '../../../src/tools/lessons/undo.ts';
 import { feedbackText } from '../../../src/tools/lessons/unmet-text.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
-import { firstSeed, inBothTiers, tierItems } from '../../support/tiers.ts';
+import { caseCount, firstSeed, inBothTiers, rotated, tierItems } from '../../support/tiers.ts';
 import { falseClaimsIn } from './feedback-checks.ts';
 import { openOnPage } from './page-desk.ts';
 
@@ -71,48 +71,52 @@ const hasCommandsLeft = ({ lesson, state }: LessonView): boolean =>
   state.commandsRun <
   commandBlocks(sectionAt(lesson, state.position)?.before ?? []).flatMap(({ commands }) => commands).length;
 
-test.each(mistakes)('$folder with $kind', inBothTiers, async ({ text, step, line }) => {
-  const { page, run, player } = await openOnPage(text, step, seed);
-  const view = (): LessonView => page.view() ?? expect.unreachable();
-  const isWorking = (): boolean => view().state.phase === 'working';
-  const context = `step ${step + 1}: ${line}`;
+test.each(rotated(mistakes, caseCount(1, mistakes.length)))(
+  '$folder with $kind',
+  inBothTiers,
+  async ({ text, step, line }) => {
+    const { page, run, player } = await openOnPage(text, step, seed);
+    const view = (): LessonView => page.view() ?? expect.unreachable();
+    const isWorking = (): boolean => view().state.phase === 'working';
+    const context = `step ${step + 1}: ${line}`;
 
-  const passMinute = async (mayGoOn: () => boolean): Promise<void> => {
-    for (const end = run.now + minute; run.now < end && mayGoOn(); )
-      await page.send({ kind: 'speed', speed: 20 });
-  };
-  const audit = async (): Promise<void> => {
-    await page.act({ do: 'check' });
-    const feedback = view().isBusy ? undefined : player.grader.feedback();
-    if (!isWorking() || feedback === undefined) return;
-    expect(view().unmet).toEqual(feedbackText(feedback, player.section.until.length > 0, 'en'));
-    expect(falseClaimsIn(feedback, { player, session: run.session, typed: [line] }), context).toEqual([]);
-  };
+    const passMinute = async (mayGoOn: () => boolean): Promise<void> => {
+      for (const end = run.now + minute; run.now < end && mayGoOn(); )
+        await page.send({ kind: 'speed', speed: 20 });
+    };
+    const audit = async (): Promise<void> => {
+      await page.act({ do: 'check' });
+      const feedback = view().isBusy ? undefined : player.grader.feedback();
+      if (!isWorking() || feedback === undefined) return;
+      expect(view().unmet).toEqual(feedbackText(feedback, player.section.until.length > 0, 'en'));
+      expect(falseClaimsIn(feedback, { player, session: run.session, typed: [line] }), context).toEqual([]);
+    };
 
-  await page.act({ do: 'answer', choice: 0 });
-  await page.type(line);
-  await passMinute(() => view().isBusy);
-  if (view().isBusy) await page.type('^C');
-  await passMinute(() => view().isBusy);
-  await audit();
-  await passMinute(isWorking);
-  await audit();
+    await page.act({ do: 'answer', choice: 0 });
+    await page.type(line);
+    await passMinute(() => view().isBusy);
+    if (view().isBusy) await page.type('^C');
+    await passMinute(() => view().isBusy);
+    await audit();
+    await passMinute(isWorking);
+    await audit();
 
-  // A task has no main button that could solve it, until its solution is shown.
-  const isDeadEnd = view().unmet?.deadEnd !== undefined;
-  await page.act({ do: 'solution' });
-  const pressMainButton = async (): Promise<void> => {
-    while (isWorking() && hasCommandsLeft(view()) && !view().isBusy) await page.act({ do: 'run' });
-    await page.act({ do: 'wait' });
-  };
-  await pressMainButton();
-  const { state, unmet, differences } = view();
-  if (isDeadEnd) expect(state.phase, `the dead end of ${context}`).toBe('working');
-  if (state.phase === 'done') return;
-  expect(unmet ?? differences, `the feedback after ${context}`).toBeDefined();
-  await audit();
-  await page.send({ kind: 'go-to-step', position: state.position });
-  await page.act({ do: 'solution' });
-  await pressMainButton();
-  expect(view().state.phase, `the restart after ${context}`).toBe('done');
-});
+    // A task has no main button that could solve it, until its solution is shown.
+    const isDeadEnd = view().unmet?.deadEnd !== undefined;
+    await page.act({ do: 'solution' });
+    const pressMainButton = async (): Promise<void> => {
+      while (isWorking() && hasCommandsLeft(view()) && !view().isBusy) await page.act({ do: 'run' });
+      await page.act({ do: 'wait' });
+    };
+    await pressMainButton();
+    const { state, unmet, differences } = view();
+    if (isDeadEnd) expect(state.phase, `the dead end of ${context}`).toBe('working');
+    if (state.phase === 'done') return;
+    expect(unmet ?? differences, `the feedback after ${context}`).toBeDefined();
+    await audit();
+    await page.send({ kind: 'go-to-step', position: state.position });
+    await page.act({ do: 'solution' });
+    await pressMainButton();
+    expect(view().state.phase, `the restart after ${context}`).toBe('done');
+  },
+);

@@ -24,7 +24,7 @@ import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts'
 import { runName } from '../../../src/tools/sweep/run-name.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { firstSeedWith } from '../../support/seeds.ts';
-import { caseCount, inFullRun, isFullRun } from '../../support/tiers.ts';
+import { caseCount, inFullRun, isSoak } from '../../support/tiers.ts';
 import { checkAndFix } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
@@ -219,9 +219,9 @@ test(
         expect(mildness(after)).toBeGreaterThanOrEqual(mildness(before));
         seen.add(before).add(after);
       }),
-      { numRuns: caseCount(40), endOnFailure: true },
+      { numRuns: caseCount(10, 40), endOnFailure: true },
     );
-    if (isFullRun) expect([...seen]).toEqual(expect.arrayContaining([...harms]));
+    if (isSoak) expect([...seen]).toEqual(expect.arrayContaining([...harms]));
   },
 );
 

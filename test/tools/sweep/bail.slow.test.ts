@@ -6,10 +6,10 @@ import { expect, test } from 'vitest';
 import { held, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { atFirstFailure, Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { inProcess, inProcessWith } from '../../apps/cli/in-process.ts';
-import { countWork } from '../../bench/count-work.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inFullRun } from '../../support/tiers.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
+import { countWork } from './count-work.ts';
 
 const { tolerance } = libraryWith('odds');
 

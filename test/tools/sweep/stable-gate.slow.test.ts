@@ -16,6 +16,6 @@ test.each(seeds)('with seed %i it has no caveat to accept', inFullRun, async (se
     failOn: 'caveat',
     accept: [],
   });
-  await properties.assert(swarms, { seed, numRuns: caseCount(100) });
+  await properties.assert(swarms, { seed, numRuns: caseCount(20, 100) });
   expect([properties.verdict, properties.caveats]).toEqual(['held', []]);
 });

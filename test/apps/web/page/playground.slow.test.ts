@@ -11,7 +11,6 @@ import { Run } from '../../../../src/apps/web/worker/run.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import type { Plan, PlanLine } from '../../../../src/lab/session/plan/plan.ts';
-import { downloadRow } from '../../../bench/budget.ts';
 import { inFullRun } from '../../../support/tiers.ts';
 import { testFailures } from './failures.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
@@ -62,18 +61,17 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     return page;
   }
 
-  test('the downloads keep to the budgets of the benchmark', () => {
+  test('the downloads keep to their budgets, in kilobytes after gzip', () => {
     const read = (path: string) => readFileSync(join(folder, path), 'utf8');
     const all = readdirSync(join(folder, 'assets')).map((name) => `assets/${name}`);
     const first = all.filter((path) => read('index.html').includes(path));
-    for (const [name, paths] of [
-      ['download before the first render', first],
-      ['total download', all],
+    for (const [name, paths, budget] of [
+      ['download before the first render', first, 143],
+      ['total download', all, 2_100],
     ] as const) {
       const value =
         ['index.html', ...paths].reduce((sum, path) => sum + gzipSync(read(path)).length, 0) / 1000;
-      const row = downloadRow(name, value);
-      expect(row.value, `${name}: ${row.figure}`).toBeLessThanOrEqual(row.atMost);
+      expect(value, name).toBeLessThanOrEqual(budget);
     }
   });
 

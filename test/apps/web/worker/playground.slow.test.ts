@@ -490,7 +490,7 @@ test('files and a script that starts a new world are replayed from a link', asyn
 
 test('the stored first frame is current, and has the tasks of the first world', async () => {
   const stored: Frame = JSON.parse(readFileSync(firstFramePath, 'utf8'));
-  expect(stored, 'run `npm run docs`').toEqual(JSON.parse(await firstFrameText()));
+  expect(stored, 'run `npm run regenerate -- docs`').toEqual(JSON.parse(await firstFrameText()));
   const tasksIn = ({ machines = [] }: Partial<Frame>) =>
     machines.flatMap(([, { name, tasks }]) => tasks.map((task) => `${task.name} ${task.state} on ${name}`));
   const page = await Visit.of({ kind: 'plan', plan: firstPlan });

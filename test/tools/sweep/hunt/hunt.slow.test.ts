@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
-import { caseCount, firstSeed, inFullRun } from '../../../support/tiers.ts';
+import { caseCount, firstSeed, inSoak } from '../../../support/tiers.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
 import { type Flaw, flaws } from './flaws.ts';
 import { answersOf, failsWith, someOptions } from './front-ends.ts';
 import { filesOf, type System, soundSystems } from './system.ts';
 
 const { folder, write } = temporaryFolder();
-const count = caseCount(1, flaws.length);
+const count = caseCount(3);
 
 const cases = fc
   .sample(fc.noBias(fc.tuple(soundSystems, someOptions)), { numRuns: count })
@@ -39,9 +39,9 @@ function covers({ id, kind, text, properties }: Caveat, flaw: Flaw, frontEnd: st
 }
 
 // A sound system takes longest, because no violation ends its search.
-test.each(cases.slice(0, caseCount(4)))(
+test.each(cases.slice(0, caseCount(1)))(
   '$i: a sound system passes',
-  inFullRun,
+  inSoak,
   async ({ i, sound, options }) => {
     const isDefault = Object.keys(options.narrowing).length === 0;
     for (const answer of await answersOf(projectOf(`sound-${i}`, sound), sound, options)) {
@@ -56,7 +56,7 @@ test.each(cases.slice(0, caseCount(4)))(
   },
 );
 
-test.each(cases)('$i: $name does not pass in silence', inFullRun, async ({ i, sound, options, flaw }) => {
+test.each(cases)('$i: $name does not pass in silence', inSoak, async ({ i, sound, options, flaw }) => {
   const { property, witnesses, costsQuorum, other, skipsCheck, skipsSearch } = flaw;
   const { symptom = `${JSON.stringify(property)} is violated` } = flaw;
   const flawed = { ...flaw.plant(sound), properties: [property] };
