@@ -14,12 +14,19 @@ jobs:
     with:
       script: .ci/full
       timeout-minutes: 150
-      # Each run has other seeds and mutants: 1001, 2001 and so on.
-      first-seed: ${{ github.run_number }}001
+
+  # It fails if it has a finding. No other job depends on it.
+  soak:
+    uses: ./.github/workflows/script.yml
+    with:
+      script: .ci/soak
+      arguments: "120"
+      timeout-minutes: 140
 
   compatibility:
     uses: ./.github/workflows/script.yml
     with:
       script: .ci/compatibility
       timeout-minutes: 60
+      # Each run has other seeds: 1001, 2001 and so on.
       first-seed: ${{ github.run_number }}001

@@ -22,7 +22,7 @@ jobs:
     uses: ./.github/workflows/script.yml
     with:
       script: .ci/run
-      steps: ${{ matrix.steps }}
+      arguments: ${{ matrix.steps }}
       shard: ${{ matrix.shard }}
       timeout-minutes: 25
 

@@ -7,8 +7,8 @@ on:
       script:
         type: string
         required: true
-      steps:
-        description: The steps to run, separated by spaces. By default, all steps run.
+      arguments:
+        description: The script's arguments, separated by spaces, such as the steps to run.
         type: string
         default: ""
       shard:
@@ -41,7 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The benchmarks and the step last-release build earlier commits.
+          # The step last-release builds an earlier commit.
           fetch-depth: 0
       - name: Install the docker client that the conformance suite compares with
         shell: bash
@@ -52,10 +52,10 @@ jobs:
         shell: bash
         env:
           SCRIPT: ${{ inputs.script }}
-          STEPS: ${{ inputs.steps }}
+          ARGUMENTS: ${{ inputs.arguments }}
           SHARD: ${{ inputs.shard }}
           FIRST_SEED: ${{ inputs.first-seed }}
         run: |
           git config --global --add safe.directory '*'
-          read -ra steps <<<"$STEPS"
-          "$SCRIPT" "${steps[@]}"
+          read -ra arguments <<<"$ARGUMENTS"
+          "$SCRIPT" "${arguments[@]}"
