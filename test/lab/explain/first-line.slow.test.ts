@@ -98,7 +98,7 @@ test('the first line agrees with the containers that run', inBothTiers, async ()
         }
       },
     ),
-    { numRuns: examples.length + caseCount(12, 150), examples },
+    { numRuns: examples.length + caseCount(12, 300), examples },
   );
   expect(checked).toBeGreaterThanOrEqual(20);
 });

@@ -278,7 +278,7 @@ test(
         );
       },
     );
-    await fc.assert(check, { numRuns: 1 + caseCount(10, 100), examples: [[crashLoop]], endOnFailure: true });
+    await fc.assert(check, { numRuns: 1 + caseCount(10, 500), examples: [[crashLoop]], endOnFailure: true });
     expect(verdicts).toEqual(new Set(['held', 'violated', 'crashes soon', 'when it was stated']));
   },
 );
