@@ -93,11 +93,11 @@ const generatedTests = testFiles
   .map(({ path }) => path);
 
 export const searches: readonly Search[] = [
-  ...commands,
-  ...ownSearches,
   {
     name: 'generated-tests',
     share: 5,
     commandOf: (seed, turn) => testCommand(seed, itemOf(generatedTests, turn)),
   },
+  ...commands,
+  ...ownSearches,
 ];

@@ -6,7 +6,7 @@ import { firstViolation } from './first-violation.ts';
 import { firstFailingRun, flaws, runBudget } from './flaws.ts';
 import { ordinarySystem } from './ordinary-system.ts';
 
-test.each(rotated(flaws, 2))('other seeds find $name too', inSoak, async (flaw) => {
+test.each(rotated(flaws, 1))('other seeds find $name too', inSoak, async (flaw) => {
   expect(await firstFailingRun(flaw, firstSeed)).toBeLessThanOrEqual(runBudget(flaw));
 });
 
