@@ -62,7 +62,7 @@ test('candidates that docker rejects, that break a rule or that do not help are 
     { 'web.hostname': 'web' },
     oneByOne,
   ];
-  const findings = await withFixes(await check(text, ['new image']), {
+  const { findings } = await withFixes(await check(text, ['new image']), {
     candidates: ({ service }) =>
       service === 'web' ? candidates.map((values) => ({ changes: changesOf(values), commands: [] })) : [],
     recheck: (fixes) =>
@@ -75,6 +75,37 @@ test('candidates that docker rejects, that break a rule or that do not help are 
       ),
   });
   expect(findings.find(({ service }) => service === 'web')?.fix?.changes).toEqual(changesOf(oneByOne));
+});
+
+test.each(['a', 'b'])('a fix that relies on a fix for %s includes it, and no other', async (helper) => {
+  // The trials are scripted: each finding needs the changes with these names.
+  const needs = new Map<string, readonly string[]>([
+    ['c never-back', ['c never-back']],
+    [`${helper} never-back`, [`${helper} never-back`]],
+    ['a update-loses', [`${helper} never-back`, 'a update-loses']],
+  ]);
+  const checked = await check(text, ['new image']);
+  const [template = expect.unreachable()] = checked.findings;
+  const findings = (
+    [
+      ['c', 'never-back'],
+      [helper, 'never-back'],
+      ['a', 'update-loses'],
+    ] as const
+  ).map(([service, name]) => ({ ...template, service, name, sameCause: [] }));
+  const resultWith = (applied: readonly string[]): StackResult => ({
+    ...checked,
+    cells: [],
+    findings: findings.filter(
+      ({ service, name }) => !needs.get(`${service} ${name}`)?.every((each) => applied.includes(each)),
+    ),
+  });
+  const fixed = await withFixes(resultWith([]), {
+    candidates: ({ service, name }) => [{ changes: [], commands: [`${service} ${name}`] }],
+    recheck: async (fixes) => resultWith(fixes.flatMap(({ commands }) => commands)),
+  });
+  expect(fixed.findings.map(({ fix }) => fix?.commands)).toEqual([...needs.values()]);
+  expect(fixed.fixes.flatMap(({ commands }) => commands)).toEqual([...needs.keys()]);
 });
 
 test('a cell that is no longer tested is worse', async () => {

@@ -74,7 +74,7 @@ export function reportWithFixes(result: ResultWithFixes, context: ReportContext)
       rows: findingRows(finding, result, project.stacks[0]?.path ?? '', t),
       ...fixField(finding.fix ? [finding.fix] : []),
     })),
-    ...fixField([...new Set(result.findings.flatMap(({ fix }) => fix ?? []))]),
+    ...fixField(result.allFixes ?? []),
   };
 }
 

@@ -38,7 +38,7 @@ export async function fixStack(
     events += trial.observed.events;
     settings.onResult?.(trial, setting);
   };
-  const fixedOccurrences = await withFixes(result, {
+  const { findings: fixedOccurrences, fixes: allFixes } = await withFixes(result, {
     isExhausted: () => {
       if (limits === undefined || events < limits.events) return false;
       limits.onExhausted();
@@ -70,7 +70,8 @@ export async function fixStack(
         each.fix ? { ...each, fix: shownFixes.get(each.fix) ?? each.fix } : each,
       ),
     ),
-    ...fixedTexts(fixedFiles(files, distinctFixes(fixedOccurrences))),
+    allFixes,
+    ...fixedTexts(fixedFiles(files, allFixes)),
   };
 }
 

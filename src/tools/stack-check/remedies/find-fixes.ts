@@ -1,8 +1,8 @@
 // Searches for the smallest safe fix of each finding. In each round every service tries one remedy, and
 // only the affected trials run, so the number of rounds does not grow with the number of services. The chosen
-// fixes are then confirmed together, in all trials. A *remedy* is a change to try, and a *fix* a remedy that has
-// passed. A *pin* is a remedy that ties a service to the machine with its data, by a node label. A finding about the
-// swarm as a whole has the service `''`.
+// fixes are then confirmed together, in all trials, and the fix of each finding alone (sufficient.ts).
+// A *remedy* is a change to try, and a *fix* a remedy that has passed. A *pin* is a remedy that ties a service to the
+// machine with its data, by a node label. A finding about the swarm as a whole has the service `''`.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { inEnglish, msg } from '../catalogue/message.ts';
@@ -14,6 +14,8 @@ import { longerOutages, outageTradeOff, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
 import { adviceFor } from './remedies.ts';
 import { brokenRule } from './rules.ts';
+import { shortestPrefix } from './shortest-prefix.ts';
+import { sufficientFixes } from './sufficient.ts';
 
 export interface FixSubject {
   /** Whether to try no further remedy, and only confirm the chosen ones. */
@@ -38,6 +40,13 @@ interface QueuedRemedy {
   readonly length: number;
 }
 
+interface Recheck {
+  readonly fixes: readonly StackRemedy[];
+  /** Undefined for all trials. */
+  readonly groups: ReadonlySet<TrialGroup> | undefined;
+  readonly result: StackResult;
+}
+
 /** The search for the fix of one finding. */
 interface FindingSearch {
   readonly finding: Finding;
@@ -47,19 +56,22 @@ interface FindingSearch {
   chosenIn?: StackResult | undefined;
 }
 
-/** Returns one finding for each affected service, with its fix or else with advice. */
-export async function withFixes(
-  result: StackResult,
-  subject: FixSubject,
-): Promise<readonly FindingWithFix[]> {
+export interface FoundFixes {
+  /** One finding for each affected service, with its fix or else with advice. */
+  readonly findings: readonly FindingWithFix[];
+  /** All fixes, in the order in which they were confirmed together. */
+  readonly fixes: readonly StackRemedy[];
+}
+
+export async function withFixes(result: StackResult, subject: FixSubject): Promise<FoundFixes> {
   const before = byService(result);
   const search = new Search(before, subject);
   for (let round = 1; round <= confirmations.max; round++) {
     if (round <= confirmations.withRetry) while (!subject.isExhausted?.() && (await search.tryNext()));
     const after = await search.confirm();
-    if (after !== undefined) return search.findings(after);
+    if (after !== undefined) return await search.result(after, result.findings);
   }
-  return before.findings.map((finding) => withAdvice(finding, before));
+  return { findings: before.findings.map((finding) => withAdvice(finding, before)), fixes: [] };
 }
 
 function byService(result: StackResult): StackResult {
@@ -72,6 +84,7 @@ class Search {
   readonly #steps: readonly FindingSearch[];
   /** Trials in which a confirmation has failed. Later rounds include them. */
   readonly #failedGroups = new Set<TrialGroup>();
+  readonly #rechecks: Recheck[] = [];
 
   constructor(before: StackResult, subject: FixSubject) {
     this.#before = before;
@@ -153,13 +166,64 @@ class Search {
     return undefined;
   }
 
-  /** @param after the confirmed result */
-  findings(after: StackResult): readonly FindingWithFix[] {
+  /**
+   * @param after the confirmed result
+   * @param reported the findings as a report prints them, each with all its occurrences
+   */
+  async result(after: StackResult, reported: readonly Finding[]): Promise<FoundFixes> {
+    const [before, all] = [this.#before, this.#chosen()];
+    const fixes = this.#withTradeOffs(after);
+    const recheck = async (steps: readonly FindingSearch[], groups: ReadonlySet<TrialGroup>) =>
+      this.#knownResult(fixesOf(steps), groups) ?? (await this.#recheck(steps, groups));
+    const needed = new Map<Finding, readonly FindingSearch[]>();
+    for (const finding of reported) {
+      const proposed = new Map(
+        occurrences([finding]).flatMap((each) => {
+          const steps = this.#removing(each, after);
+          return steps.length === 0 ? [] : [[each, steps]];
+        }),
+      );
+      for (const entry of await sufficientFixes(proposed, { before, all, recheck })) needed.set(...entry);
+    }
+    // Findings that need the same fixes share one object, so that a report prints it once.
+    const shared = new Map<string, StackRemedy>();
+    const findings = before.findings.map((finding) => {
+      const steps = needed.get(finding);
+      if (steps === undefined) return withAdvice(finding, before);
+      const key = steps.map((step) => all.indexOf(step)).join();
+      const fix = shared.get(key) ?? combined(...steps.flatMap((step) => fixes.get(step) ?? []));
+      shared.set(key, fix);
+      const holdsMessage = outcomeText(finding, fix, before, after);
+      return { ...finding, fix, holds: inEnglish(holdsMessage), holdsMessage };
+    });
+    return { findings, fixes: fixesOf(all) };
+  }
+
+  /** The chosen fixes that are expected to remove a finding. Empty if it has no fix. */
+  #removing(finding: Finding, after: StackResult): readonly FindingSearch[] {
+    if (!isFixed(finding, this.#before, after)) return [];
+    const chosen = this.#chosen();
+    const ofService = chosen.filter((each) => each.finding.service === finding.service);
+    // The fix of another finding of the service may remove this one too.
+    const step =
+      ofService.find((each) => each.finding === finding) ??
+      ofService.find(({ chosenIn }) => chosenIn && isFixed(finding, this.#before, chosenIn)) ??
+      ofService.at(-1);
+    if (step === undefined) return [];
+    // With more managers, the quorum survives a lost machine, so services can move away from their data. A fix that
+    // promotes workers is therefore combined with the pins of those services.
+    const isPin = (each: FindingSearch) => fixesOf([each])[0]?.label && this.#isFreed(each.finding.service);
+    const parts = [...chosen.filter(isPin), ...chosen.filter((each) => fixesOf([each])[0]?.promotes)];
+    return parts.includes(step) ? parts : [step];
+  }
+
+  /** The chosen fixes, with what the confirmed result says about their trade-offs. */
+  #withTradeOffs(after: StackResult): ReadonlyMap<FindingSearch, StackRemedy> {
     const chosen = this.#chosen();
     const revealed = after.findings.filter(
       (found) => !this.#before.findings.some((old) => isSame(old, found)),
     );
-    const fixes = new Map(
+    return new Map(
       chosen.map((step) => {
         const { service } = step.finding;
         const notes = revealed
@@ -175,22 +239,6 @@ class Search {
         ];
       }),
     );
-    // With more managers, the quorum survives a lost machine, so services can move away from their data. A fix that
-    // promotes workers is therefore combined with the pins of those services.
-    const isPin = (step: FindingSearch) => fixes.get(step)?.label && this.#isFreed(step.finding.service);
-    const parts = [...chosen.filter(isPin), ...chosen.filter((step) => fixes.get(step)?.promotes)];
-    const whole = combined(...parts.flatMap((step) => fixes.get(step) ?? []));
-    for (const step of parts) fixes.set(step, whole);
-    return this.#steps.map((step) => {
-      const { finding } = step;
-      // The fix of another finding of the service may remove this one too.
-      const other = chosen.find((each) => each.finding.service === finding.service);
-      const fix =
-        fixes.get(step) ?? (other && isFixed(finding, this.#before, after) ? fixes.get(other) : undefined);
-      if (fix === undefined) return withAdvice(finding, this.#before);
-      const holdsMessage = outcomeText(finding, fix, this.#before, after);
-      return { ...finding, fix, holds: inEnglish(holdsMessage), holdsMessage };
-    });
   }
 
   #chosen(): readonly FindingSearch[] {
@@ -301,11 +349,23 @@ class Search {
     try {
       // In the order of the findings, so that a later fix of a service overrides an earlier one.
       const fixes = fixesOf(this.#steps.filter((step) => steps.includes(step)));
-      return byService(await this.#subject.recheck(fixes, groups));
+      const result = byService(await this.#subject.recheck(fixes, groups));
+      this.#rechecks.push({ fixes, groups, result });
+      return result;
     } catch (error) {
       if (error instanceof ScenarioFailure) return undefined;
       throw error;
     }
+  }
+
+  /** The result of an earlier check with exactly these fixes, and at least these trials. */
+  #knownResult(fixes: readonly StackRemedy[], groups: ReadonlySet<TrialGroup>): StackResult | undefined {
+    return this.#rechecks.findLast(
+      (each) =>
+        each.fixes.length === fixes.length &&
+        fixes.every((fix) => each.fixes.includes(fix)) &&
+        [...groups].every((group) => each.groups?.has(group) ?? true),
+    )?.result;
   }
 
   /** Bisects for the first step with which the result is bad. It must be bad with all of them. */
@@ -314,13 +374,8 @@ class Search {
     groups: ReadonlySet<TrialGroup>,
     isBad: (result: StackResult | undefined) => boolean,
   ): Promise<FindingSearch | undefined> {
-    let [good, bad] = [0, steps.length];
-    while (bad - good > 1) {
-      const middle = Math.floor((good + bad) / 2);
-      if (isBad(await this.#recheck(steps.slice(0, middle), groups))) bad = middle;
-      else good = middle;
-    }
-    return steps[bad - 1];
+    const prefix = await shortestPrefix(steps, async (some) => isBad(await this.#recheck(some, groups)));
+    return prefix.at(-1);
   }
 }
 

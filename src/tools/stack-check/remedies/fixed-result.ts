@@ -22,7 +22,7 @@ export interface StackRemedy {
 }
 
 export interface FindingWithFix extends Finding {
-  /** The verified fix. Absent if no remedy is safe and helps. Findings can share one. */
+  /** The verified fix, which removes the finding by itself. Absent if no remedy is safe and helps. Findings can share one. */
   readonly fix?: StackRemedy;
   /** Describes the behaviour with the fix applied. */
   readonly holds?: string;
@@ -36,6 +36,8 @@ export interface FindingWithFix extends Finding {
 
 export interface ResultWithFixes extends StackResult {
   readonly findings: readonly FindingWithFix[];
+  /** All fixes, in the order in which to apply them together. Absent if the search has failed. */
+  readonly allFixes?: readonly StackRemedy[];
   /** The stack file with all fixes applied. */
   readonly fixedText: string;
   /** The same for each of the files that override it, and then for the files of the other stacks. */

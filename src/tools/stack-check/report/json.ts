@@ -13,7 +13,7 @@ const keysOfResult = { findings: 'weaknesses', fixedText: 'mended' };
 const keysOfFix = { tradeOff: 'price' };
 const keysOfFinding = { concern: 'promise', fix: 'mend' };
 
-export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): string {
+export function reportJson({ madeMessages: _, allFixes: __, ...result }: ResultWithFixes): string {
   const cells = result.cells.map(({ reasonMessage: _, ...cell }) => cell);
   const report = {
     verdict: verdictOf(result),
