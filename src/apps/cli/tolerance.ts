@@ -4,7 +4,6 @@ import process from 'node:process';
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { count } from '../../lab/base/wording.ts';
-import { eventBudget } from '../../tools/campaign/counterexample.ts';
 import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { GrowingText } from '../../tools/report/growing-text.ts';
@@ -197,7 +196,7 @@ class ReportPrinter {
       onOutage: this.#begin,
       ...stepOptionsOf(this.#flags),
       mayFix: mayDiagnose,
-      mayTrySeed: (events: number) => events < eventBudget && mayDiagnose(),
+      mayTrySeed: mayDiagnose,
     };
     const found = [];
     for (const [i, file] of this.#report.files.entries()) {

@@ -2,6 +2,7 @@
 // simulate beyond the failure, because fast-check provokes hundreds of failures while it shrinks. So it describes an
 // outage only up to the present.
 
+import { budgetOf } from '../../lab/base/event-budget.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { english } from '../../lab/explain/catalogue/english.ts';
@@ -110,7 +111,8 @@ export function causeRows(
 }
 
 /**
- * The phases of the violation's outage up to the present. Undefined if it has no outage, or a short one.
+ * The phases of the violation's outage up to the present. Undefined if it has no outage or a short one, or if the
+ * run is too long to replay.
  * @internal
  */
 export function outageSoFar(
@@ -121,7 +123,9 @@ export function outageSoFar(
   const from = openOutageOf(session, failure)?.from;
   const result = session.properties.results.findLast(({ text }) => text === failure.property);
   const question = result && currentQuestion({ result, probe }, session);
-  return question && from !== undefined ? replayPhases(session.swarm.world, question, from) : undefined;
+  const { world } = session.swarm;
+  if (!question || from === undefined || world.handled > budgetOf(world).ofStep) return undefined;
+  return replayPhases(world, question, from);
 }
 
 function outageLines(outage: OutagePhases | undefined): readonly string[] {

@@ -2,7 +2,7 @@
 // prints violations and the progress of a long test on stderr. It also cuts a report short before Vitest's timeout,
 // which is the only way in which a report depends on real time.
 
-import { eventBudget, type MayContinue } from '../../tools/campaign/counterexample.ts';
+import type { MayContinue } from '../../tools/campaign/counterexample.ts';
 import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';
 import { yieldToTimers } from '../../tools/io/event-loop.ts';
 import { columnsOf, printError, printErrorOnce } from '../../tools/io/output.ts';
@@ -73,8 +73,7 @@ export class TestProgress {
     return this.hasTimeToRefine();
   }
 
-  readonly mayTrySeed: MayContinue = async (events) =>
-    events < eventBudget && (await this.mayRefine('trying other seeds'));
+  readonly mayTrySeed: MayContinue = () => this.mayRefine('trying other seeds');
 
   /** Adds a note to a failure whose report the timeout has cut short. */
   withTimeoutNote<Failure extends StepErrors>(found: Failure): Failure {

@@ -11,6 +11,7 @@ import type { ClusterSpec } from '../../simulation/model/spec.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Sender } from '../../simulation/sim/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
+import { budgetOf } from '../base/event-budget.ts';
 import { type Change, type Event, managerOn, Recording, stateOf } from './recording.ts';
 import { continueReplay, type ReplayableRun, replay, replayBefore } from './replay.ts';
 
@@ -22,15 +23,12 @@ export function isExternal({ cause }: Event): boolean {
   return cause === 0;
 }
 
-/**
- * The maximum number of events in a run that a report explains. This many take about two seconds, because a record
- * keeps every event, and an explanation replays the run several times.
- */
-const maxEventsInReport = 50_000;
+/** An explanation costs about this many runs, because a record keeps every event, and the run is replayed again. */
+const runsPerExplanation = 4;
 
-/** What a report says in place of an explanation that would cost too much. Undefined for a shorter run. */
-export function tooLongText({ handled }: ReplayableRun, subject: string): string | undefined {
-  if (handled <= maxEventsInReport) return undefined;
+/** What a report says in place of an explanation that its budget cannot pay for. Otherwise undefined. */
+export function tooLongText(run: ReplayableRun, subject: string): string | undefined {
+  if (runsPerExplanation * run.handled <= budgetOf(run).ofStep) return undefined;
   return `The run is too long to explain here. Run \`lab explain ${subject}\` at the failure.`;
 }
 
@@ -92,8 +90,8 @@ export class RunRecord extends Recording {
 
   /** The record of the same run, with another swarm as the one under test. */
   about(swarmId: string): RunRecord {
-    const { seed, origin, digest, journal, handled, now } = this.run;
-    return RunRecord.#record({ seed, origin, digest, focus: swarmId, journal, handled, now }, handled);
+    const { seed, origin, digest, journal, handled, now, meter } = this.run;
+    return RunRecord.#record({ seed, origin, digest, focus: swarmId, journal, handled, now, meter }, handled);
   }
 
   /** The record of the run as if it had ended with event `seq`. It knows nothing that came later. */
@@ -104,10 +102,10 @@ export class RunRecord extends Recording {
     if (at === this.world.now && this.events.slice(position + 1).every((event) => !isExternal(event)))
       return this;
     const handled = this.skippedEvents + position + 1;
-    const { seed, origin, digest, focus, journal } = this.run;
+    const { seed, origin, digest, focus, journal, meter } = this.run;
     const earlierInputs = journal.filter(({ after }) => after < handled);
     return RunRecord.#record(
-      { seed, origin, digest, focus, journal: earlierInputs, handled, now: at },
+      { seed, origin, digest, focus, journal: earlierInputs, handled, now: at, meter },
       handled,
     );
   }

@@ -32,7 +32,8 @@ export type ReplayableRun = Pick<
   'seed' | 'origin' | 'journal' | 'handled' | 'now' | 'digest' | 'focus'
 > &
   /** The original world's races. A replay runs no docker client, so it does not meet the client's races. */
-  Partial<Pick<SwarmWorld, 'races'>>;
+  Partial<Pick<SwarmWorld, 'races'>> &
+  Partial<Pick<SwarmWorld, 'meter'>>;
 
 /** Replays `run` up to its current position or an earlier event. */
 export function replay(run: ReplayableRun, { onStart, events }: ReplayOptions = {}): SwarmWorld {
@@ -190,10 +191,11 @@ const factories = new WeakMap<object, WorldFactory>();
  * Where a replay starts: at the seed, or at the saved world if another release produced it and this release
  * does not reproduce its digest.
  */
-function startOf({ seed, origin, focus }: ReplayableRun): SwarmWorld {
+function startOf({ seed, origin, focus, meter }: ReplayableRun): SwarmWorld {
   const world = (origin === undefined ? atSeed(seed) : startingPointOf(seed, origin))();
   // The whole replay is about the swarm that is under test at its end.
   world.focus = focus;
+  world.meter = meter;
   return world;
 }
 

@@ -6,6 +6,7 @@ import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { WorldReplaced } from '../base/fibers.ts';
 import { leaderBlocker } from '../observe/blockers.ts';
 import { watchCommits } from '../observe/events/change-feed.ts';
 import { AssertionLog } from './assertion-log.ts';
@@ -328,7 +329,10 @@ export class Properties {
       if (isNewService && isInOtherSwarm(swarm.world, host)) this.#follow();
     });
     this.exposures.watch();
-    fibers.start(this.#timer(wakeups));
+    // An error of the timer ends the run. Without the timer, a swarm that has no events would never get a verdict.
+    fibers.start(this.#timer(wakeups), (end) => {
+      if ('error' in end && !(end.error instanceof WorldReplaced)) throw end.error;
+    });
     return wakeups;
   }
 

@@ -11,6 +11,8 @@ export interface Watcher<T extends WorldTypes> {
    * @param state the volatile state of the event's host; undefined for a fault
    */
   handled?(event: SimEvent<T>, state: T['state'] | undefined): void;
+  /** After time has passed without an event. A world in which every host is down has no events at all. */
+  idle?(): void;
   /** The kinds of message and timer after which `handled` is called. Default: all. It gets every fault and command. */
   readonly handledKinds?: readonly T['body']['kind'][];
   /** Whether its hooks, except `note`, are called before those of the watchers that were added earlier. */
@@ -32,6 +34,7 @@ export interface Watcher<T extends WorldTypes> {
 export class Watchers<T extends WorldTypes> {
   readonly event: Watcher<T>[] = [];
   readonly handled: Watcher<T>[] = [];
+  readonly idle: Watcher<T>[] = [];
   readonly sent: Watcher<T>[] = [];
   readonly draw: Watcher<T>[] = [];
   readonly #byBodyKind = new Map<string, Watcher<T>[]>();
@@ -39,7 +42,7 @@ export class Watchers<T extends WorldTypes> {
   readonly #byNoteKind = new Map<string, Watcher<T>[]>();
 
   add(watcher: Watcher<T>): void {
-    for (const hook of ['event', 'handled', 'sent', 'draw'] as const) {
+    for (const hook of ['event', 'handled', 'idle', 'sent', 'draw'] as const) {
       if (watcher[hook] !== undefined) insert(this[hook], watcher);
     }
     for (const [kind, watchers] of this.#byBodyKind) if (wantsBody(watcher, kind)) insert(watchers, watcher);

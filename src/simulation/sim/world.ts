@@ -52,6 +52,11 @@ const faultDepth = 8;
 /** Represents the sender and recipient of a fault in the digest, since a fault has neither. */
 const noHostHash = hashText('');
 
+/** Counts the work of simulating: each handled event, and each time that time passes without one. */
+export interface EventMeter {
+  spent: number;
+}
+
 export class World<T extends WorldTypes> extends WorldView<T> {
   /** The seed with which the run began. */
   readonly seed: string;
@@ -61,6 +66,8 @@ export class World<T extends WorldTypes> extends WorldView<T> {
    * no effect on the run. Copies and saved worlds keep it.
    */
   focus: string | undefined;
+  /** It has no effect on the run. Copies share it, and saved worlds do not have it. */
+  meter: EventMeter | undefined;
   readonly #shared: SharedStorage = new Map();
   readonly #pendingEvents = new PendingEvents<T>();
   readonly #streams: Streams;
@@ -227,7 +234,10 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   /** Handles everything that is due up to `time`, and advances virtual time to it. */
   runUntil(time: number): void {
     while (this.step(time)) {}
-    if (this.#now < time) this.#now = time;
+    if (this.#now >= time) return;
+    this.#now = time;
+    if (this.meter !== undefined) this.meter.spent += 1;
+    for (const watcher of this.#watchers.idle) watcher.idle?.();
   }
 
   /** Applies a fault. An automatic restart that was called off is dropped. */
@@ -305,6 +315,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     digest.mixData(event.body, event.kind === 'fault' ? faultDepth : bodyDepth);
     this.#history.add(event);
     this.#handled += 1;
+    if (this.meter !== undefined) this.meter.spent += 1;
     for (const watcher of this.#watchers.event) watcher.event?.(event);
   }
 
@@ -379,6 +390,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   fork(): World<T> {
     const fork = World.#fromParts(this.program, copyWorld(this.#parts()));
     fork.#origin = this.#origin;
+    fork.meter = this.meter;
     fork.#faultsApplied = this.#faultsApplied;
     return fork;
   }

@@ -1,6 +1,7 @@
 // Shrinks a failed run of a campaign (many runs of a user's test under injected faults) to a counterexample: the
 // smallest fault schedule under which the test still fails in the same way.
 
+import { EventBudget } from '../../lab/base/event-budget.ts';
 import { isLasting } from '../../lab/observe/cause/outage-causes.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
@@ -9,7 +10,7 @@ import type { LostZone } from '../../lab/session/faults/zones.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
-import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
+import { type RerunLimits, rerunLimitsOf } from '../run/rerun-limits.ts';
 import { lengthOf } from '../search/evidence.ts';
 import { replaySeed, type SeedOutcome } from './outcome.ts';
 import { harmfulRaces, type SavedCounterexample, servicesHit } from './saved.ts';
@@ -35,11 +36,14 @@ export function failedRunOf(outcome: SeedOutcome): FailedRun | undefined {
   return { seed: replaySeed(outcome), schedule: parseSchedule('schedule', schedule), failure };
 }
 
-/** How many events may be simulated to shrink one counterexample. Its reruns with other seeds get the same budget. */
-export const eventBudget = 1_500_000;
+/** Awaited before each run, with the used share of the step's events. False ends the step with its best result so far. */
+export type MayContinue = (share: number) => Promise<boolean> | boolean;
 
-/** Awaited before each run, with the events simulated so far. False ends the search with its best result so far. */
-export type MayContinue = (events: number) => Promise<boolean> | boolean;
+/** Begins a step of a report. The returned function says whether the budget and `mayContinue` allow a further run. */
+export function beginStep(budget: EventBudget, mayContinue: MayContinue): () => Promise<boolean> {
+  const usedShare = budget.beginStep();
+  return async () => usedShare() < 1 && (await mayContinue(usedShare()));
+}
 
 export interface ShrunkCounterexample extends Counterexample {
   /** The failing schedules that shrinking went through before this one, smallest first. */
@@ -58,12 +62,14 @@ export async function counterexampleOf(
   original: FailedRun,
   mayContinue: MayContinue,
 ): Promise<ShrunkCounterexample | undefined> {
+  const budget = new EventBudget();
+  const budgeted = { ...subject, budget };
   const shrinkWith = async (focus: string | undefined): Promise<ShrunkCounterexample | undefined> => {
     const failing: FaultSchedule[] = [];
-    let events = 0;
+    const mayShrink = beginStep(budget, mayContinue);
     /** Whether the smallest failing schedule so far has a cause that does not pass by itself. */
     let hasLasted = false;
-    let limit: EventLimit | undefined;
+    let limit: RerunLimits | undefined;
     let zones: readonly LostZone[] | undefined;
     /** The last run that failed in the same way, if it has monitored all properties. */
     let complete: Counterexample | undefined;
@@ -82,12 +88,11 @@ export async function counterexampleOf(
       };
       const faults = fromSchedule(schedule);
       const checked = await checkDefinition(
-        subject,
+        budgeted,
         { seed: original.seed, faults },
         { ...limit, onSession },
       );
-      events += checked.run.session.swarm.world.handled;
-      limit ??= eventLimitOf(checked);
+      limit ??= rerunLimitsOf(checked);
       // With `scope.by`, the test is about the loss of whole zones, so shrinking never splits a zone.
       zones ??= subject.scope?.by === undefined ? [] : checked.run.session.faults.zones;
       const { broken } = checked;
@@ -104,8 +109,8 @@ export async function counterexampleOf(
       return true;
     };
     if (!(await fails(original.schedule))) return undefined;
-    const schedule = await shrinkSchedule(original.schedule, fails, () => mayContinue(events), zones);
-    const confirmed = complete ?? (await confirm(subject, { ...original, schedule }));
+    const schedule = await shrinkSchedule(original.schedule, fails, mayShrink, zones);
+    const confirmed = complete ?? (await confirm(budgeted, { ...original, schedule }));
     return confirmed && { ...confirmed, larger: failing.slice(1), focus };
   };
   return (await shrinkWith(original.failure.property)) ?? (await shrinkWith(undefined));

@@ -19,12 +19,12 @@ import { races } from '../../simulation/model/races.ts';
 import { type CheckedFailure, causeOfFailure, type Odds, type RunFailure } from '../diagnosis/diagnose.ts';
 import { type OutageLength, wholeOutage } from '../diagnosis/outage.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
-import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep } from '../run/optional-step.ts';
 import { seedsOtherThan } from '../run/other-seeds.ts';
 import { skippedSteps } from '../run/report-steps.ts';
+import { canRepeat, reportBudgetOf, rerunLimitsOf } from '../run/rerun-limits.ts';
 import { openOutageOf } from '../run/violation-causes.ts';
-import { eventBudget, type MayContinue } from './counterexample.ts';
+import { beginStep, type MayContinue } from './counterexample.ts';
 import { Aim, type Hit, lastRound, type Placement, placementOf, situationOf } from './situation.ts';
 
 /** How many seeds may be tried in order to find `maxSeeds` seeds that have the same situation. */
@@ -62,19 +62,13 @@ export class Reruns {
   readonly #placements = new Map<string, Placement>();
   /** The seeds to try, in order. */
   readonly seeds: readonly string[];
-  /** The number of events that all reruns have simulated so far, for `mayContinue`. */
-  events = 0;
 
   constructor(subject: TestDefinition, original: CheckedFailure) {
     this.#subject = {
       ...subject,
-      ...eventLimitOf(original.checked),
+      ...rerunLimitsOf(original.checked),
       // Keep going after another failure, which could otherwise hide this one.
       keepsGoing: true,
-      afterRun: async (checked) => {
-        this.events += checked.run.session.swarm.world.handled;
-        await subject.afterRun?.(checked);
-      },
     };
     this.#original = original;
     this.#seed = original.checked.run.session.beginning.seed;
@@ -103,10 +97,11 @@ export class Reruns {
 
   /** Counts the other seeds that fail in the same way. Undefined if none counts, as for a recorded workload. */
   async odds(schedule: FaultSchedule, mayContinue: MayContinue): Promise<Odds | undefined> {
+    const mayTry = beginStep(reportBudgetOf(this.#original.checked), mayContinue);
     const reruns: Rerun[] = [];
     const countOf = (outcome: Rerun['outcome']) => reruns.filter((each) => each.outcome === outcome).length;
     for (const seed of this.seeds) {
-      if (!this.#reruns.has(cacheKey(schedule, seed)) && !(await mayContinue(this.events))) break;
+      if (!this.#reruns.has(cacheKey(schedule, seed)) && !(await mayTry())) break;
       const rerun = await this.run(schedule, seed);
       if (rerun.seed !== seed) break;
       if (rerun.outcome !== 'skipped') reruns.push(rerun);
@@ -144,11 +139,11 @@ export class Reruns {
     const failure = [...properties.failures, checked.workloadFailure].find(
       (each) => each?.property === this.#original.failure.property,
     );
-    if (failure !== undefined)
-      return {
-        ...rerun,
-        outcome: (await this.#hasSameCause({ checked, failure })) ? 'same failure' : 'other failure',
-      };
+    if (failure !== undefined) {
+      if (await this.#hasSameCause({ checked, failure })) return { ...rerun, outcome: 'same failure' };
+      // The budget may have ended before the outages could be compared.
+      return { ...rerun, outcome: canRepeat(checked) ? 'other failure' : 'skipped' };
+    }
     const hasMissed = hasSource && faults.schedule.faults.length < aimed.faults.length;
     return { ...rerun, outcome: hasMissed || checked.run.error !== undefined ? 'skipped' : 'passed' };
   }
@@ -253,7 +248,7 @@ function targetsKey({ faults }: FaultSchedule): string {
 export async function withOdds(
   subject: TestDefinition,
   found: CheckedFailure,
-  mayContinue: MayContinue = (events) => events < eventBudget,
+  mayContinue: MayContinue = () => true,
 ): Promise<CheckedFailure> {
   if (found.failure.verdict === 'not tested') return found;
   return await optionalStep<CheckedFailure>('try other seeds', found, async () => ({

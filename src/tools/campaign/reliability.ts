@@ -10,7 +10,9 @@ import { quietPeriod } from '../../lab/observe/quiescence.ts';
 import { delayedRaces, type FaultSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Odds } from '../diagnosis/diagnose.ts';
 import type { TestDefinition } from '../run/check-test.ts';
+import { canRepeat, reportBudgetOf } from '../run/rerun-limits.ts';
 import {
+  beginStep,
   type Counterexample,
   confirm,
   type MayContinue,
@@ -51,12 +53,14 @@ export async function mostReliable(
 ): Promise<ReliableCounterexample> {
   const { seed } = smallest.checked.run.session.beginning;
   const reruns = new Reruns({ ...subject, focus: smallest.focus }, smallest);
+  const budget = reportBudgetOf(smallest.checked);
+  const mayTry = beginStep(budget, mayContinue);
   let { schedule } = smallest;
   const candidates = [schedule, ...smallest.larger.filter((each) => faultsKey(each) === faultsKey(schedule))];
   // Without a choice, no rerun is needed before the odds.
   let [counted, failed] = [0, 0];
   for (const other of candidates.length > 1 ? reruns.seeds : []) {
-    if (isEnough(counted, failed) || !(await mayContinue(reruns.events))) break;
+    if (isEnough(counted, failed) || !(await mayTry())) break;
     const rerun = await reruns.run(schedule, other);
     if (rerun.seed !== other) break;
     if (rerun.outcome === 'skipped') continue;
@@ -67,11 +71,13 @@ export async function mostReliable(
     failed += 1;
   }
   const longer =
-    schedule === smallest.schedule ? undefined : await confirm(subject, { ...smallest, seed, schedule });
+    schedule === smallest.schedule
+      ? undefined
+      : await confirm({ ...subject, budget }, { ...smallest, seed, schedule });
   const chosen = longer ?? smallest;
   const countOdds = async (): Promise<Reliability> => {
     const odds = await reruns.odds(chosen.schedule, mayContinue);
-    const mayTryLeader = odds !== undefined && (await mayContinue(reruns.events));
+    const mayTryLeader = odds !== undefined && canRepeat(chosen.checked) && (await mayContinue(0));
     const failing = [seed, ...reruns.knownToFail(chosen.schedule)];
     return { odds, leaderNote: mayTryLeader ? await leaderNote(chosen, failing, reruns) : undefined };
   };

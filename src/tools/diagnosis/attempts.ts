@@ -1,4 +1,4 @@
-// Tries a fix: runs the user's test (user-test.ts) with remedies, within a budget of simulated events.
+// Tries a fix: runs the user's test (user-test.ts) with remedies, within the budget of the report.
 // The runs that have failed before are replayed first, because they reject most remedies at little cost. The whole
 // aftermath of those runs is checked for harm (aftermath.ts). Other runs are checked only for harm to data.
 
@@ -7,8 +7,8 @@ import { type Aftermath, type Harm, harmOf, mayBeHarmful } from '../../lab/expla
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import { races } from '../../simulation/model/races.ts';
-import { type CheckedRun, type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
-import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
+import { type CheckedRun, stopWhen, type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
+import { type RerunLimits, rerunLimitsOf } from '../run/rerun-limits.ts';
 import { isFailure, outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import { aftermathOf, dataOf, observe } from './aftermath.ts';
 import { amendmentOf } from './amendment.ts';
@@ -17,9 +17,6 @@ import { checkOf } from './early-check.ts';
 import { lastingRaces, racesBehind } from './races.ts';
 import type { RemedyPart } from './remedy-part.ts';
 import { type Change, type OnRun, type Replay, replayOf, type UserTest } from './user-test.ts';
-
-/** The most simulated events that all runs may use together while looking for one fix. */
-const eventBudget = 1_500_000;
 
 export interface Attempt {
   readonly changes: readonly RemedyPart[];
@@ -74,7 +71,7 @@ export class AttemptRunner {
   /** The property to fix, or `workloadSucceeds`. */
   readonly #property: string;
   /** A change can make a command wait for ever. Such a run must not use up the budget of the other attempts. */
-  readonly #limitOfRun: EventLimit;
+  readonly #limitOfRun: RerunLimits;
   /** Whether a property fails in the user's test without any change. */
   readonly #failsUnchanged = new Map<string, boolean>();
   /** The location of the failed check. `#service` is the service that the failure is about. */
@@ -87,8 +84,9 @@ export class AttemptRunner {
   >();
   /** The changed test of each run of an attempt. */
   readonly #subjects = new WeakMap<CheckedRun, TestDefinition>();
-  #events = 0;
-  hasBudget: boolean;
+  /** How much of its events the search has used. */
+  readonly #usedShare: () => number;
+  #wasStopped = false;
 
   constructor(test: UserTest, found: CheckedFailure) {
     const { checked, failure } = found;
@@ -98,8 +96,17 @@ export class AttemptRunner {
     this.#check = checkOf(found);
     const result = checked.run.session.properties.results.find(({ text }) => text === failure.property);
     this.#service = cause && 'service' in cause ? cause.service.spec.name : result?.service;
-    this.#limitOfRun = eventLimitOf(checked);
-    this.hasBudget = checked.events < eventBudget;
+    this.#limitOfRun = rerunLimitsOf(checked);
+    this.#usedShare = this.#limitOfRun.budget.beginStep('fix');
+  }
+
+  get isExhausted(): boolean {
+    return this.#usedShare() >= 1;
+  }
+
+  /** False also after `UserTest.mayContinue` has stopped the search. */
+  get hasBudget(): boolean {
+    return !this.#wasStopped && !this.isExhausted;
   }
 
   /** The unchanged services after all faults are repaired. The failed run may end with no manager to list them. */
@@ -113,11 +120,12 @@ export class AttemptRunner {
     ...subject,
     ...this.#limitOfRun,
     keepsGoing: true,
-    beforeRun: (session) => observe(session, this.#check),
-    afterRun: async ({ events }) => {
-      this.#events += events;
-      const share = this.#events / eventBudget;
-      this.hasBudget &&= share < 1 && (await this.#test.mayContinue?.(share)) !== false;
+    beforeRun: (session) => {
+      observe(session, this.#check);
+      stopWhen(session, () => !this.hasBudget);
+    },
+    afterRun: async () => {
+      if (this.hasBudget) this.#wasStopped = (await this.#test.mayContinue?.(this.#usedShare())) === false;
       if (!this.hasBudget) throw new BudgetEnd();
     },
   });

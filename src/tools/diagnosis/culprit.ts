@@ -6,39 +6,42 @@ import { isSameFailure, type PropertyFailure } from '../../lab/properties/failur
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
+import { canRepeat, rerunLimitsOf } from '../run/rerun-limits.ts';
 import type { CommandError } from '../run/workload.ts';
 
 /** Each suspect costs one more run. */
 const maxSuspects = 12;
 
-/** A command that failed only under the faults and so caused `failure`; undefined if there is none. */
+/** A command that failed only under the faults and so caused `failure`; undefined if none is found. */
 export async function findCulprit(
   subject: TestDefinition,
-  { run, errorsUnderFaults }: CheckedRun,
+  checked: CheckedRun,
   failure: PropertyFailure,
 ): Promise<CommandError | undefined> {
   // A command that has stopped the script is the failure itself.
-  const errors = errorsUnderFaults.filter(
+  const errors = checked.errorsUnderFaults.filter(
     ({ words, location }) => words[0] !== 'lab' && location !== failure.location,
   );
   if (errors.length === 0 || failure.verdict === 'not tested') return undefined;
-  const { beginning, swarm } = run.session;
-  const failsWith = async (failing: readonly CommandError[]): Promise<boolean> => {
+  const { beginning } = checked.run.session;
+  /** Undefined if the budget of the report has run out. */
+  const failsWith = async (failing: readonly CommandError[]): Promise<boolean | undefined> => {
+    if (!canRepeat(checked)) return undefined;
     const again = await checkDefinition(
-      { ...subject, keepsGoing: true },
+      { ...subject, ...rerunLimitsOf(checked), keepsGoing: true },
       { seed: beginning.seed, faults: fromSchedule(emptySchedule) },
-      { failsCommand: onceEach(failing), maxEvents: 4 * swarm.world.handled + 100_000 },
+      { failsCommand: onceEach(failing) },
     );
     const failures = [again.workloadFailure, ...again.run.session.properties.failures];
     return failures.some((each) => isSameFailure(each, failure));
   };
-  if (!(await failsWith(errors)) || (await failsWith([]))) return undefined;
+  if (!(await failsWith(errors)) || (await failsWith([])) !== false) return undefined;
   // One fault often makes many commands fail. Let one suspect at a time succeed while the others fail: the
   // culprit is the first suspect whose success removes the violation.
   const suspects = groupsOf(errors, keyOf).slice(0, maxSuspects);
   for (const [suspect] of suspects) {
     const others = errors.filter((each) => keyOf(each) !== keyOf(suspect));
-    if (!(await failsWith(others))) return suspect;
+    if ((await failsWith(others)) === false) return suspect;
   }
   // Several commands each cause the violation alone. Make one more suspect fail until the violation returns.
   for (const [i, [suspect]] of suspects.entries())

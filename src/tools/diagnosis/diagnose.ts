@@ -2,6 +2,7 @@
 // command of a script whose failure led to the violation. If there is none, it looks for a fix, a change with which
 // the test passes.
 
+import { reportEvents } from '../../lab/base/event-budget.ts';
 import { InvalidArgument, Rejection } from '../../lab/base/failure.ts';
 import { isError } from '../../lab/base/is-error.ts';
 import type { Cause, ServiceCause } from '../../lab/observe/cause/cause.ts';
@@ -19,9 +20,10 @@ import type { MetRace } from '../../lab/session/races.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
-import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import { skippedSteps } from '../run/report-steps.ts';
+import { canRepeat, reportBudgetOf, rerunLimitsOf } from '../run/rerun-limits.ts';
+import { openOutageOf } from '../run/violation-causes.ts';
 import type { CommandError } from '../run/workload.ts';
 import { findCulprit } from './culprit.ts';
 import { checkOf } from './early-check.ts';
@@ -94,11 +96,17 @@ export interface CheckedFailure extends RunFailure {
 }
 
 export async function withOutage(subject: TestDefinition, found: CheckedFailure): Promise<CheckedFailure> {
-  const followed = await optionalStep<CheckedFailure>('follow the outage', found, async () => ({
-    ...found,
-    outage: await wholeOutage(subject, found.checked, found.failure),
-    races: await racesBehind(subject, found, causeOfFailure(found)),
-  }));
+  const followed = await optionalStep<CheckedFailure>('follow the outage', found, async () => {
+    const { checked, failure, stepErrors = [] } = found;
+    const outage = await wholeOutage(subject, checked, failure);
+    const isTooLong = !outage && openOutageOf(checked.run.session, failure) && !canRepeat(checked);
+    return {
+      ...found,
+      outage,
+      races: await racesBehind(subject, found, causeOfFailure(found)),
+      ...(isTooLong && { stepErrors: [...stepErrors, 'The run is too long to follow its outage here.'] }),
+    };
+  });
   return await optionalStep<CheckedFailure>('explain the failure', followed, async () => {
     const cause = causeInRun(followed);
     if (!needsHistory(cause)) return followed;
@@ -128,9 +136,8 @@ export async function withOrigins(subject: TestDefinition, given: CheckedFailure
   });
 }
 
-/** Each fault costs at least one more run, so the earlier faults of a long schedule or a long run are not tested. */
+/** Each fault costs at least one more run, so the earlier faults of a long schedule are not tested. */
 const maxFaults = 6;
-const maxEvents = 200_000;
 
 /**
  * The faults of a given schedule, as in `run --faults`, that an outage needs. The test runs again without each of them,
@@ -144,7 +151,7 @@ async function neededFaults(
   const { beginning, faults, swarm } = checked.run.session;
   const hasSameOutage = async (kept: readonly ScheduledFault[]): Promise<boolean> => {
     const again = await checkDefinition(
-      { ...subject, ...eventLimitOf(checked) },
+      { ...subject, ...rerunLimitsOf(checked) },
       { seed: beginning.seed, faults: fromSchedule({ ...faults.schedule, faults: kept }, { mayMiss: true }) },
       { hasStory: false, stopsWhen: (session) => session.swarm.world.now > failure.at + shortOutage },
     );
@@ -153,7 +160,7 @@ async function neededFaults(
     const other = await wholeOutage(subject, again, same);
     return other !== undefined && isSameOutage(outage, other);
   };
-  const affordable = Math.min(maxFaults, Math.floor(maxEvents / swarm.world.handled));
+  const affordable = Math.min(maxFaults, Math.floor(reportBudgetOf(checked).ofStep / swarm.world.handled));
   let needed = faults.schedule.faults;
   for (const fault of needed.toReversed().slice(0, affordable)) {
     const others = needed.filter((each) => each !== fault);
@@ -178,6 +185,7 @@ export async function diagnose(
   failure: PropertyFailure,
   test: UserTest,
 ): Promise<CheckedFailure> {
+  if (test.isOneRun) reportBudgetOf(checked).size = reportEvents.oneRun;
   return await withAdvice(subject, await withOrigins(subject, { failure, checked }), test);
 }
 

@@ -98,6 +98,8 @@ export async function findFix(
       enqueue(attempt.changes, pins, attempt.replays);
     }
   }
+  // Read it now, because the explanation below uses the budget too.
+  const { isExhausted } = runner;
   const { service } = properties.results.find(({ text }) => text === firstFailure.property) ?? {};
   const obstacle = firstCause && machines.obstacle(firstCause);
   if (obstacle !== undefined) return { noFix: obstacle };
@@ -111,9 +113,10 @@ export async function findFix(
     name === undefined || lastingRaces(found.races).length > 0 ? undefined : explained(found, name);
   if (noFix !== undefined && (explainRows?.advice === undefined || firstCause?.kind === 'data lost'))
     return { advice: explainRows?.advice, noFix };
-  // `lab explain` returns a note if the run is too long to replay. Such a run may also have used up the budget.
-  if (explainRows?.note === undefined || runner.hasBudget) return explainRows ?? {};
-  return { note: `The search for a fix did not finish: try a shorter run. ${explainRows.note}` };
+  if (!isExhausted) return explainRows ?? {};
+  // `lab explain` has a note of its own if the run is too long to replay.
+  const notes = ['The search for a fix did not finish: try a shorter run.', explainRows?.note ?? []];
+  return { ...explainRows, note: notes.flat().join(' ') };
 }
 
 /**

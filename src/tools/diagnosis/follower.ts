@@ -18,7 +18,6 @@ import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { repairFault } from '../../simulation/faults/inject.ts';
 import { bringBack, clearFaults, hasFaults } from '../../simulation/faults/repair.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
-import { stopRun } from '../run/check-test.ts';
 import { currentCause } from '../run/violation-causes.ts';
 import { awaitedMachines } from './awaited.ts';
 
@@ -82,8 +81,7 @@ export class Follower {
     properties.onStated = (stated) => isFollowed(stated) && this.#logWaits(stated, session);
     properties.onTick = (all) => {
       const stated = all.find((each) => isFollowed(each) && each.monitor.isActive);
-      this.isDone = stated !== undefined && steps.next(stated).done === true;
-      if (this.isDone) stopRun();
+      this.isDone ||= stated !== undefined && steps.next(stated).done === true;
     };
   }
 

@@ -1,6 +1,7 @@
 // Finds the faults of a workload that its failure does not need. A search shrinks its schedule, but nothing shrinks
 // the faults that a script injects itself. So the run is replayed without each of them, the latest first.
 
+import { budgetOf } from '../../lab/base/event-budget.ts';
 import { causeText } from '../../lab/explain/cause-text.ts';
 import { replayWithout } from '../../lab/explain/replay.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
@@ -17,11 +18,8 @@ import type { Input, PlanStep } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { WorldError } from '../../simulation/sim/world.ts';
 
-/** The most events for all replays together. They take about two seconds. */
-const maxEvents = 200_000;
-
 /** Identifies the first fault equal to `fault` at or after the time `at`. */
-interface TimedFault {
+export interface TimedFault {
   readonly at: number;
   readonly fault: Fault;
 }
@@ -37,7 +35,7 @@ export function needlessFaults(
   reported: Cause,
   names: readonly string[],
 ): readonly TimedFault[] {
-  const affordable = Math.floor(maxEvents / world.handled) - 1;
+  const affordable = Math.floor(budgetOf(world).ofStep / world.handled) - 1;
   if (affordable < 1 || reported.kind === 'unknown') return [];
   const inputs = world.journal.filter(({ at }) => at <= time);
   const early = Math.min(time, (inputs.at(-1)?.at ?? 0) + 5 * minute);

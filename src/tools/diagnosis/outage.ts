@@ -19,7 +19,7 @@ import { isFault, recordOf } from '../../simulation/faults/records.ts';
 import { hasFaults } from '../../simulation/faults/repair.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
-import { eventLimitOf } from '../run/event-limit.ts';
+import { canRepeat, rerunLimitsOf } from '../run/rerun-limits.ts';
 import { openOutageOf } from '../run/violation-causes.ts';
 import { type FollowedOutage, Follower, lastingCause } from './follower.ts';
 
@@ -77,7 +77,7 @@ export interface WholeOutage {
 /** An election is explained if it takes at least this share of an outage. */
 const electionShare = 0.2;
 
-/** Undefined for a failure without an outage, and if the run does not repeat. */
+/** Undefined for a failure without an outage, if the run does not repeat, and if the budget of its report runs out. */
 export async function wholeOutage(
   subject: TestDefinition,
   checked: CheckedRun,
@@ -94,6 +94,7 @@ export async function wholeOutage(
     reached.some((fault) => repairAt(fault) > start && repairAt(fault) <= end);
   const isInjectedBetween = (start: number, end: number): boolean =>
     reached.some((fault) => beganAt + fault.start > start && beganAt + fault.start <= end);
+  let isComplete = true;
   /**
    * Follows the outage that begins at `start`, in a run without the repairs after `lastRepair`.
    * @param further the causes that were left after smaller repairs
@@ -103,6 +104,8 @@ export async function wholeOutage(
     lastRepair: number,
     further: readonly Reading[] = [],
   ): Promise<Followed | undefined> => {
+    isComplete &&= canRepeat(checked);
+    if (!isComplete) return undefined;
     const kept = reached.map((fault) => {
       const { duration: _, ...lasting } = fault;
       return repairAt(fault) > lastRepair ? lasting : fault;
@@ -114,7 +117,7 @@ export async function wholeOutage(
     const repairs = kept.map(repairAt).filter(Number.isFinite);
     const follower = new Follower(failure.property, start, Math.max(deadline, ...repairs), further);
     await checkDefinition(
-      { ...subject, ...eventLimitOf(checked), keepsGoing: true },
+      { ...subject, ...rerunLimitsOf(checked), keepsGoing: true },
       { seed: beginning.seed, faults: source },
       {
         hasStory: false,
@@ -149,7 +152,7 @@ export async function wholeOutage(
     !found.outage.length.needsNoRepair &&
     isRepairedBetween(Math.max(lastStart, from - quietPeriod), from);
   const unrepaired = (isCutShort ? await follow(from, lastStart) : undefined) ?? found;
-  if (unrepaired === undefined) return undefined;
+  if (unrepaired === undefined || !isComplete) return undefined;
   const { outage, lastRepair } = unrepaired;
   const end = outage.length.isOver ? outage.from + outage.length.seconds * second : Number.POSITIVE_INFINITY;
   const isRepairedInTime = reached.some((fault) => repairAt(fault) > lastRepair && repairAt(fault) < end);

@@ -7,7 +7,7 @@ import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { races } from '../../simulation/model/races.ts';
 import type { TestDefinition } from '../run/check-test.ts';
-import { eventLimitOf } from '../run/event-limit.ts';
+import { canRepeat, rerunLimitsOf } from '../run/rerun-limits.ts';
 import type { CheckedFailure } from './diagnose.ts';
 import { replayOf } from './user-test.ts';
 
@@ -22,6 +22,7 @@ export async function racesBehind(
   const { schedule } = faults;
   const confirmed: MetRace[] = [];
   for (const race of suspects(found, cause)) {
+    if (!canRepeat(checked)) break;
     const { name } = race;
     const sides = [
       ...(schedule.races ?? []).filter((each) => each.name !== name),
@@ -30,7 +31,7 @@ export async function racesBehind(
     const replay = replayOf(subject, beginning.seed, { ...schedule, races: sides });
     const { workloadFailure, run } = await replay((each) => ({
       ...each,
-      ...eventLimitOf(checked),
+      ...rerunLimitsOf(checked),
       keepsGoing: true,
     }));
     const failsAgain = [workloadFailure, ...run.session.properties.failures].some((each) =>

@@ -24,13 +24,15 @@ export interface UserTest {
   readonly name: string;
   /** Set if the user's test may have more runs than `repeat` makes. No fix is then called tested. */
   readonly isPart?: boolean;
+  /** Set if the test makes only one run. Its report then has a smaller budget. */
+  readonly isOneRun?: boolean;
   /** Set if the test is a command, to which the user can add `--set`. */
   readonly takesSet?: boolean | undefined;
   /** Which machines the test lets fail together. Absent if the user has chosen each fault. */
   readonly faults?: FaultOptions | undefined;
   /** The faults that the user has chosen. A failed run has only those that came before its failure. */
   readonly schedule?: FaultSchedule | undefined;
-  /** Awaited between two runs, with the used share of the budget. False ends the search for a fix, as after Ctrl-C. */
+  /** Awaited between two runs, with the used share of its events. False ends the search for a fix, as after Ctrl-C. */
   readonly mayContinue?: (share: number) => Promise<boolean> | boolean;
   /**
    * Makes the runs of the test with a change.
@@ -88,6 +90,7 @@ export function givenRuns(
 ): UserTest {
   return {
     name: seeds.length === 1 ? 'this run only' : `the same ${seeds.length} seeds`,
+    isOneRun: seeds.length === 1,
     schedule,
     repeat: async (change, onRun, made = []) => {
       const outcomes: RunOutcome[] = [];

@@ -29,7 +29,7 @@ import {
   refusalOf,
   subjectWords,
 } from '../diagnosis/diagnose.ts';
-import { needlessFaults } from '../diagnosis/needless-faults.ts';
+import { needlessFaults, type TimedFault } from '../diagnosis/needless-faults.ts';
 import { isSameCause } from '../diagnosis/outage.ts';
 import { lastingRaces } from '../diagnosis/races.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
@@ -258,7 +258,7 @@ function commandRows(label: string, text: string, { location, line, message }: C
 }
 
 function faultRowsOf(checked: CheckedRun, found: RunFailure): readonly Row[] {
-  const { run, faults, hits, causes } = checked;
+  const { run, faults, hits } = checked;
   const [{ session }, { failure }] = [run, found];
   const { schedule, zones } = session.faults;
   const { faults: needed = schedule.faults } = found;
@@ -270,11 +270,8 @@ function faultRowsOf(checked: CheckedRun, found: RunFailure): readonly Row[] {
   if (faults.total === 0) return row('fault', 'none was injected');
   // A workload that injects its own faults has no schedule. For a failed command, list them only if a cause is known.
   if (failure.location !== undefined && !hasReason(found)) return [];
-  const [cause, services] = [causeInRun(found), servicesOf(checked, found)];
-  const needless =
-    cause && causes.attempt(() => needlessFaults(session.swarm.world, failure.at, cause, services));
   const own = session.story.filter(({ kind, at }) => kind === 'fault' && at <= failure.at);
-  const dropped = (needless ?? [])
+  const dropped = needlessFaultsOf(checked, found)
     .filter(({ fault }) => !isAwaited(fault, found))
     .map(({ at, fault }) => own.find((line) => line.at >= at && line.text === injectedText(fault)));
   const lines = own
@@ -282,6 +279,21 @@ function faultRowsOf(checked: CheckedRun, found: RunFailure): readonly Row[] {
     .map(({ at, text }) => `${text} at ${formatTime(at)}`);
   if (lines.length === 0 && own.length > 0) return row('fault', noFaultNeeded);
   return listRows('fault', lastOf(maxFaults, lines));
+}
+
+/** The opening of an entry is printed early. The whole entry must agree with it, although the budget has shrunk since. */
+const needlessByFailure = new WeakMap<PropertyFailure, readonly TimedFault[]>();
+
+function needlessFaultsOf(checked: CheckedRun, found: RunFailure): readonly TimedFault[] {
+  const { failure } = found;
+  const [cause, { world }] = [causeInRun(found), checked.run.session.swarm];
+  if (cause === undefined) return [];
+  const needless =
+    needlessByFailure.get(failure) ??
+    checked.causes.attempt(() => needlessFaults(world, failure.at, cause, servicesOf(checked, found))) ??
+    [];
+  needlessByFailure.set(failure, needless);
+  return needless;
 }
 
 /** Whether the end of the outage waits for the repair of a fault, which may show no effect at the violation. */

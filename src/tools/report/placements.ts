@@ -1,6 +1,7 @@
 // What a report shows in place of a cause that is not known: where the tasks of a service ran before the fault, and
 // where they run at the failure.
 
+import { budgetOf } from '../../lab/base/event-budget.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
@@ -15,6 +16,7 @@ const maxMachines = 8;
 
 /**
  * A sentence for each service, such as `Containers of web: 2 on worker1. Before the fault: 1 on worker1 and 1 on worker2.`
+ * Empty if the budget of the report cannot pay for a replay.
  * @param from when the outage began; the last fault until then counts
  * @param at when the failure came
  */
@@ -24,7 +26,7 @@ export function placementTexts(
   from: number,
   at: number,
 ): readonly string[] {
-  if (services.length === 0) return [];
+  if (services.length === 0 || world.handled > budgetOf(world).ofStep) return [];
   const fault = world.journal.findLast(
     ({ at: time, input }) =>
       time <= from &&

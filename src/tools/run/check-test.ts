@@ -1,5 +1,6 @@
 // Runs a test and returns its verdict as data, with the faults that took effect and the commands that failed.
 
+import { EventBudget } from '../../lab/base/event-budget.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { runningContainersOn } from '../../lab/observe/running.ts';
 import type { RunPosition } from '../../lab/properties/end-of-run.ts';
@@ -9,7 +10,9 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { FaultScope } from '../../lab/setup/layout.ts';
+import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
+import type { Watcher } from '../../simulation/sim/world.ts';
 import { type ReportedCause, reportedCause } from './cause.ts';
 import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
 import type { StepOptions } from './report-steps.ts';
@@ -28,9 +31,11 @@ import type { CommandError } from './workload.ts';
 export const faultSchedule = 'the fault schedule';
 
 export interface CheckOptions extends TestOptions {
-  /** A run with more events is stopped, and fails with `the run ends`. */
+  /** The budget of the report for which this run is made. Default: the run is free, and its report gets a new budget. */
+  readonly budget?: EventBudget | undefined;
+  /** A run with more events is stopped, and fails with `the run ends`. Each wait without an event counts as one. */
   readonly maxEvents?: number;
-  /** Called after each event. If it returns true, the run is stopped as with `maxEvents`. */
+  /** Called after each event, and after each wait without one. If it returns true, the run is stopped as with `maxEvents`. */
   readonly stopsWhen?: (session: Session) => boolean;
   /** Which machines the test lets its faults hit. It decides which zones a run reports as lost. */
   readonly scope?: FaultScope | undefined;
@@ -87,6 +92,7 @@ export interface TestDefinition
       | 'invariants'
       | 'needsProperty'
       | 'excuses'
+      | 'budget'
       | 'maxEvents'
       | 'scope'
       | 'focus'
@@ -150,7 +156,7 @@ export const workloadSucceeds = 'the workload succeeds';
 /** Runs a test and returns its verdict. It throws the same errors as `runTest`. */
 export async function checkTest(
   test: Test,
-  { maxEvents, stopsWhen, scope = {}, focus, ...options }: CheckOptions = {},
+  { budget, maxEvents, stopsWhen, scope = {}, focus, ...options }: CheckOptions = {},
 ): Promise<CheckedRun> {
   const failed: FailedCommand[] = [];
   const reported = new Map<PropertyFailure, ReportedCause>();
@@ -165,9 +171,13 @@ export async function checkTest(
       startedSession = session;
       session.faults.scope = scope;
       if (focus !== undefined) session.properties.isMonitored = (property) => property === focus;
-      counter.watch(session);
-      session.onWorldReplaced(() => counter.watch(session));
-      if (maxEvents !== undefined) stopWhen(session, ({ swarm }) => swarm.world.handled > maxEvents);
+      const watchWorld = (): void => {
+        session.swarm.world.meter = budget;
+        counter.watch(session);
+      };
+      watchWorld();
+      session.onWorldReplaced(watchWorld);
+      if (maxEvents !== undefined) stopAfter(session, maxEvents);
       if (stopsWhen !== undefined) stopWhen(session, stopsWhen);
       causes.watch(session);
       // The swarm goes on changing after a violation, so the cause is read at once.
@@ -188,6 +198,7 @@ export async function checkTest(
     },
     onErrorUnderFaults: (error) => errorsUnderFaults.push(error),
   });
+  run.session.swarm.world.meter = budget ?? new EventBudget();
   await confirmRefusals(test, run.session, options);
   const { failures, results, endOfRun } = run.session.properties;
   const ofWorkload = workloadFailureOf(run, counter.counts);
@@ -234,20 +245,26 @@ function hasStoppingEngine({ swarm }: Session): boolean {
   return swarm.machines.some(({ name }) => swarm.memoryOf(name)?.shutdown !== undefined);
 }
 
-function stopWhen(session: Session, isOver: (session: Session) => boolean): void {
-  const handled = (): void => {
-    if (isOver(session)) stopRun();
+function stopAfter(session: Session, maxEvents: number): void {
+  let waits = 0;
+  watchEachWorld(session, { idle: () => waits++ });
+  stopWhen(session, ({ swarm }) => swarm.world.handled + waits > maxEvents);
+}
+
+/** Stops a run as soon as `isOver`, even if its swarm has no more events. The run then fails with `the run ends`. */
+export function stopWhen(session: Session, isOver: (session: Session) => boolean): void {
+  const check = (): void => {
+    if (isOver(session)) throw new TooLong();
   };
-  session.swarm.watch({ handled });
-  session.onWorldReplaced(() => session.swarm.watch({ handled }));
+  watchEachWorld(session, { handled: check, idle: check });
+}
+
+function watchEachWorld(session: Session, watcher: Watcher<SwarmTypes>): void {
+  session.swarm.watch(watcher);
+  session.onWorldReplaced(() => session.swarm.watch(watcher));
 }
 
 class TooLong extends Error {}
-
-/** Stops the current run from one of its callbacks. It fails with `the run ends`. */
-export function stopRun(): never {
-  throw new TooLong();
-}
 
 /** The first problem outside the monitored properties. Its `subject` for `lab explain` is always `last`. */
 function workloadFailureOf(

@@ -1,6 +1,7 @@
 // Watching must cost less than the swarm. Events are counted, because times depend on the computer.
 
 import { expect, test } from 'vitest';
+import { EventBudget } from '../../../src/lab/base/event-budget.ts';
 import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/schedule.ts';
 import { assert } from '../../../src/simulation/sim/assert.ts';
@@ -40,7 +41,8 @@ async function shrink(subject: TestDefinition, faults: string, maxEvents: number
   });
   assert(failure !== undefined, 'the faults violate a property');
   const spent: number[] = [];
-  const found = await counterexampleOf(subject, { seed: '1', schedule, failure }, (sum) => {
+  const found = await counterexampleOf(subject, { seed: '1', schedule, failure }, (share) => {
+    const sum = share * new EventBudget().ofStep;
     spent.push(sum);
     return sum < maxEvents;
   });

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { findFix } from '../../../src/tools/diagnosis/find-fix.ts';
 import { givenRuns } from '../../../src/tools/diagnosis/user-test.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
+import { reportBudgetOf } from '../../../src/tools/run/rerun-limits.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import { libraryWith } from '../../support/brief-library.ts';
 import { inFullRun } from '../../support/tiers.ts';
@@ -131,10 +132,8 @@ test('a run of many hours says that its search for a fix did not finish', inFull
 test('a run that is too long to explain says so too if it exceeds the budget of that search', async () => {
   const subject = { workload: scriptWorkload({ file: 'a.sh', text: longLoss(7200).join('\n') }, () => {}) };
   const checked = await checkDefinition(subject, { seed: '1' });
-  const found = {
-    checked: { ...checked, events: Number.POSITIVE_INFINITY },
-    failure: checked.broken ?? expect.unreachable(),
-  };
+  reportBudgetOf(checked).size = 0;
+  const found = { checked, failure: checked.broken ?? expect.unreachable() };
   const { note } = await findFix(subject, found, givenRuns(subject, ['1'], undefined, {}));
   expect(note).toMatch(/^The search for a fix did not finish.* too long to explain/);
 });

@@ -1,7 +1,7 @@
 // Turns a failed run of a campaign into a counterexample for the report, by shrinking and diagnosing the run.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
-import { eventBudget, type MayContinue } from '../../../tools/campaign/counterexample.ts';
+import type { MayContinue } from '../../../tools/campaign/counterexample.ts';
 import type { SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
 import type { RunFailure } from '../../../tools/diagnosis/diagnose.ts';
@@ -55,17 +55,17 @@ export async function investigate(
   const progress = new Progress();
   const step = async (share: number, activity: string): Promise<boolean> => {
     progress.draw(share, `${activity} ${JSON.stringify(failure.property)}`);
-    return share < 1 && (await mayDiagnose());
+    return await mayDiagnose();
   };
   const steps: ShrinkSteps = {
-    mayContinue: (events) => step(events / eventBudget, 'shrinking the counterexample of'),
+    mayContinue: (share) => step(share, 'shrinking the counterexample of'),
     mayFix: (share) => step(share, 'looking for a fix for'),
     onShrunk: (found) => {
       progress.end();
       onShrunk?.(found);
     },
   };
-  const mayTry: MayContinue = (events) => step(events / eventBudget, 'trying other seeds for');
+  const mayTry: MayContinue = (share) => step(share, 'trying other seeds for');
   const original = { failure, outcome, replay: replayOf(outcome) };
   const found = await optionalStep<SeedFailure>('shrink the faults', original, async () => {
     if (shrinking === 'skip') return original;

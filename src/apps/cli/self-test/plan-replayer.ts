@@ -1,8 +1,9 @@
 // Repeats and shrinks runs whose faults are lines of their plans, as in the self-test.
 
+import { EventBudget } from '../../../lab/base/event-budget.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
-import type { MayContinue } from '../../../tools/campaign/counterexample.ts';
+import { beginStep, type MayContinue } from '../../../tools/campaign/counterexample.ts';
 import { replaySeed } from '../../../tools/campaign/outcome.ts';
 import type { TestRecord } from '../../../tools/campaign/record.ts';
 import { reportOf } from '../../../tools/campaign/report/plan-text.ts';
@@ -49,13 +50,13 @@ async function smallestPlan(
   // would also fail without the earlier commands, but would then show no bug.
   if (failure.verdict === 'not tested') return plan;
   if (failure.property === 'lab expect' && selfTestName(plan) !== undefined) return plan;
-  let events = 0;
+  const budget = new EventBudget();
   const runAndCount: typeof runAndCheck = async (smaller, limit) => {
     const result = await runAndCheck(smaller, limit);
-    events += result.events;
+    budget.spent += result.events;
     return result;
   };
   const { time, digest, events: total, faults = noFaults } = outcome;
   const original = { time, digest, events: total, faults, marks: [], plan, broken: failure };
-  return (await shrink(original, runAndCount, () => mayContinue(events))).plan;
+  return (await shrink(original, runAndCount, beginStep(budget, mayContinue))).plan;
 }
