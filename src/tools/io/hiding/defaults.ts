@@ -15,8 +15,11 @@ export interface ExpandedText {
   readonly defaults: readonly Default[];
 }
 
-/** The start of a reference, with the name and the operator if it has a default, or the end of a reference or a line. */
-const token = /\$\{(?:(\w+):?[-=](?!\}))?|[}\n]/g;
+/**
+ * The start of a reference, with the name and the operator if it has a default, or the end of a reference or a line.
+ * `${NAME:word}` counts as a default whose dash was forgotten, because docker's error quotes it.
+ */
+const token = /\$\{(?:(\w+)(?::?[-=](?!\})|:(?=\w[^:}]{3,}\})))?|[}\n]/g;
 
 /** Nested defaults are expanded too. All other references stay as they are. */
 export function withDefaults(written: string): ExpandedText {
