@@ -147,6 +147,8 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
       return [swarm.machines.some(({ role }) => role === 'worker') && offer('offManagers')];
     case 'unreachable':
       return moreReplicas;
+    case 'two writers':
+      return [cause.rival === 'update' && offer('stopFirst')];
     case 'data lost': {
       const [home] = DataObserver.of(swarm.world).homesOf(service.spec.name);
       return [

@@ -24,7 +24,7 @@ export function violationCause(
   if (condition === undefined) return causeAmong(swarm, probe.reads?.() ?? []);
   const { operator = 'always' } = properties.results.find(({ text }) => text === failure.property) ?? {};
   const question = questionOf(operator, condition, probe, session);
-  const isDataLost = condition.kind === 'keeps its data' && !failure.never && !probe.holds();
+  const isDataLost = condition.kind === 'keeps its data' && !probe.holds();
   return question && causeOf(swarm, { ...question, ...(isDataLost && { about: 'data' }) });
 }
 
