@@ -14,7 +14,7 @@ import { longerOutages, outageTradeOff, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
 import { adviceFor } from './remedies.ts';
 import { brokenRule } from './rules.ts';
-import { shortestPrefix } from './shortest-prefix.ts';
+import { type Checks, shortestPrefix } from './shortest-prefix.ts';
 import { sufficientFixes } from './sufficient.ts';
 
 export interface FixSubject {
@@ -72,6 +72,18 @@ export async function withFixes(result: StackResult, subject: FixSubject): Promi
     if (after !== undefined) return await search.result(after, result.findings);
   }
   return { findings: before.findings.map((finding) => withAdvice(finding, before)), fixes: [] };
+}
+
+async function perform<Result>(
+  checks: Checks<FindingSearch, Result>,
+  recheck: (
+    fixes: readonly FindingSearch[],
+    groups: ReadonlySet<TrialGroup>,
+  ) => Promise<StackResult | undefined>,
+): Promise<Result> {
+  let step = checks.next();
+  while (!step.done) step = checks.next(await recheck(step.value.fixes, step.value.groups));
+  return step.value;
 }
 
 function byService(result: StackResult): StackResult {
@@ -183,7 +195,8 @@ class Search {
           return steps.length === 0 ? [] : [[each, steps]];
         }),
       );
-      for (const entry of await sufficientFixes(proposed, { before, all, recheck })) needed.set(...entry);
+      for (const entry of await perform(sufficientFixes(proposed, all, before), recheck))
+        needed.set(...entry);
     }
     // Findings that need the same fixes share one object, so that a report prints it once.
     const shared = new Map<string, StackRemedy>();
@@ -374,8 +387,10 @@ class Search {
     groups: ReadonlySet<TrialGroup>,
     isBad: (result: StackResult | undefined) => boolean,
   ): Promise<FindingSearch | undefined> {
-    const prefix = await shortestPrefix(steps, async (some) => isBad(await this.#recheck(some, groups)));
-    return prefix.at(-1);
+    const bisection = shortestPrefix(steps, function* (fixes) {
+      return isBad(yield { fixes, groups });
+    });
+    return (await perform(bisection, (fixes) => this.#recheck(fixes, groups))).at(-1);
   }
 }
 

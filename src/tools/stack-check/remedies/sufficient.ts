@@ -4,20 +4,13 @@
 // applies only the second fix needs the health check too.
 
 import type { Finding } from '../finding.ts';
-import type { StackResult, TrialGroup } from '../result.ts';
+import type { StackResult } from '../result.ts';
 import { affectedGroups, isFixed } from './compare.ts';
-import { shortestPrefix } from './shortest-prefix.ts';
+import { type Checks, shortestPrefix } from './shortest-prefix.ts';
 
 /** A fix that the search has chosen for `finding`. */
 interface ChosenFix {
   readonly finding: Finding;
-}
-
-export interface ConfirmedFixes<Fix extends ChosenFix> {
-  readonly before: StackResult;
-  readonly all: readonly Fix[];
-  /** Undefined if docker rejects these fixes. */
-  recheck(fixes: readonly Fix[], groups: ReadonlySet<TrialGroup>): Promise<StackResult | undefined>;
 }
 
 /**
@@ -25,21 +18,23 @@ export interface ConfirmedFixes<Fix extends ChosenFix> {
  * those of other services, one at a time.
  * @param proposed for each occurrence of one finding, the fixes that are expected to remove it. All confirmed fixes
  *   together must have removed it
+ * @param all the confirmed fixes
  */
-export async function sufficientFixes<Fix extends ChosenFix>(
+export function* sufficientFixes<Fix extends ChosenFix>(
   proposed: ReadonlyMap<Finding, readonly Fix[]>,
-  { before, all, recheck }: ConfirmedFixes<Fix>,
-): Promise<ReadonlyMap<Finding, readonly Fix[]>> {
+  all: readonly Fix[],
+  before: StackResult,
+): Checks<Fix, ReadonlyMap<Finding, readonly Fix[]>> {
   const needed = new Map(proposed);
-  const remainingWith = async (fixes: readonly Fix[]): Promise<readonly Finding[]> => {
+  function* remainingWith(fixes: readonly Fix[]): Checks<Fix, readonly Finding[]> {
     if (fixes.length === all.length) return [];
     const findings = [...needed.keys()];
-    const after = await recheck(fixes, new Set(findings.flatMap((each) => affectedGroups(each, before))));
+    const after = yield { fixes, groups: new Set(findings.flatMap((each) => affectedGroups(each, before))) };
     return findings.filter((each) => after === undefined || !isFixed(each, before, after));
-  };
+  }
   while (needed.size > 0) {
     const printed = [...new Set([...needed.values()].flat())];
-    const remaining = await remainingWith(printed);
+    const remaining = yield* remainingWith(printed);
     const [first] = remaining;
     if (first === undefined) break;
     const others = all.filter((fix) => !printed.includes(fix));
@@ -52,9 +47,10 @@ export async function sufficientFixes<Fix extends ChosenFix>(
       for (const finding of remaining) add(finding, ownOf(finding));
       continue;
     }
-    const isEnough = async (added: readonly Fix[]): Promise<boolean> =>
-      !(await remainingWith([...printed, ...added])).includes(first);
-    add(first, (await shortestPrefix(others, isEnough)).slice(-1));
+    const enough = yield* shortestPrefix(others, function* (added) {
+      return !(yield* remainingWith([...printed, ...added])).includes(first);
+    });
+    add(first, enough.slice(-1));
   }
   return needed;
 }
