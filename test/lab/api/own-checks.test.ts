@@ -99,7 +99,7 @@ describe('a container that is starting', () => {
 
 test('a negated `responds` is a caveat if some machines respond', async () => {
   const isDown: Step = (lab) => lab.expectNot('web responds');
-  await expect(run((lab) => lab.closePort('worker2', '80'), isDown)).rejects.toThrow(
+  await expect(run((lab) => lab.closePort('worker2', '4789/udp'), isDown)).rejects.toThrow(
     'responded through some',
   );
   await run(lose, isDown);
