@@ -12,7 +12,6 @@ import { peerContextOf } from '../../simulation/cluster/agent-context.ts';
 import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { isInOtherSwarm } from '../../simulation/cluster/swarm-under-test.ts';
-import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { PortConfig } from '../../simulation/model/spec.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
 import { withNeeds } from './addresses.ts';
@@ -83,7 +82,7 @@ export function openRoute(
   if (ContainerTracker.of(swarm).count(entry).total === 0) return routes[turn];
   for (let step = 0; step < routes.length; step++) {
     const route = routes[(turn + step) % routes.length];
-    if (route !== undefined && takesConnections(swarm.world, route)) return { ...route, wasOpen: true };
+    if (route !== undefined && takesConnections(swarm, route)) return { ...route, wasOpen: true };
   }
   return routes[turn];
 }
@@ -92,19 +91,23 @@ export function openRoute(
  * Whether the machine that the load balancer chose for a request has gone since. The failure of such a request says
  * nothing about the service, so it is not counted. It may be called while an event is handled.
  */
-export function hasLostEntry(swarm: Swarm, { from, target, wasOpen }: Route): boolean {
-  if (!wasOpen || target.kind !== 'port') return false;
+export function hasLostEntry(swarm: Swarm, route: Route): boolean {
+  return route.wasOpen === true && !reachesPort(swarm, route);
+}
+
+function reachesPort(swarm: Swarm, { from, target }: Route): boolean {
+  if (target.kind !== 'port') return false;
   const { host, port, protocol } = target;
-  return !isReachableNode(swarm, host) || swarm.world.isClosed(host, `${port}/${protocol}`, from);
+  return isReachableNode(swarm, host) && !swarm.world.isClosed(host, `${port}/${protocol}`, from);
 }
 
 /** Whether a node accepts a connection to its port now, by the rules with which it routes requests. */
-function takesConnections(world: SwarmWorld, { from, target }: Route): boolean {
-  if (target.kind !== 'port') return false;
-  const { host, port, protocol } = target;
-  const memory = world.stateOf(host);
-  const agent = memory?.role === 'node' ? memory.agent : undefined;
-  if (agent === undefined || world.isClosed(host, `${port}/${protocol}`, from)) return false;
+function takesConnections(swarm: Swarm, route: Route): boolean {
+  if (route.target.kind !== 'port' || !reachesPort(swarm, route)) return false;
+  const { world } = swarm;
+  const { host, port, protocol } = route.target;
+  const agent = swarm.memoryOf(host)?.agent;
+  if (agent === undefined) return false;
   const peers = peerContextOf(world, host);
   const container = findByHostPort(peers, agent, port, protocol, /* isLocalClient */ false);
   if (container !== undefined) {

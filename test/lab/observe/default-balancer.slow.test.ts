@@ -117,3 +117,12 @@ test('a task has its address before it is healthy, but no name and no requests o
   lab.wait('1m');
   expect(answers()).toEqual(['', '', '', '']);
 });
+
+test.each(['pause', 'isolate'] as const)('requests fail if every machine gets the fault %s', (fault) => {
+  const { lab, violations } = labWithWeb({ managers: 1 });
+  lab.property('web responds within 2s');
+  lab.wait('1s');
+  for (const machine of ['manager1', 'worker1', 'worker2', 'worker3']) lab[fault](machine);
+  lab.wait('5s');
+  expect(violations()).toEqual([expect.stringContaining('curl: (28)')]);
+});
