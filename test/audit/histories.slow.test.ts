@@ -61,7 +61,7 @@ test('a machine that still runs its replaced tasks is not called empty', async (
 
 test('a request is not said to succeed now if it needs more time', async () => {
   const codes = ["lab.crash('manager1');", "lab.crash('worker1');", 'lab.repair();'];
-  const steps = codes.map((code, i) => ({ code, wait: i === 0 ? 10 : 2 }));
+  const steps = codes.map((code, i) => ({ code, wait: [10, 2, 0][i] ?? 0 }));
   const returning = {
     ...history,
     seed: '164163',

@@ -62,20 +62,19 @@ function isCurrent(endpoint: ServiceEndpoint | undefined, task: Task, container:
   );
 }
 
-function hasAddresses({ spec, status }: Task, { networked, phase }: Container): boolean {
-  if (!networked || phase !== 'running') return false;
-  return (
-    status.state === TaskState.Running ||
-    (status.state === TaskState.Starting && spec.attachment === undefined)
-  );
+function hasAddresses(task: Task, { networked, phase }: Container): boolean {
+  const isStarting = task.status.state === TaskState.Starting && task.spec.attachment === undefined;
+  return networked && phase === 'running' && (isStarting || isInService(task));
 }
 
-/**
- * An endpoint is enabled once the task is running, which with a health check means healthy (R-O8). It is disabled again
- * before its container gets the stop signal, so that peers drain it (R-O7, R-N6).
- */
-function isDisabled({ status }: Task, { stopping }: Container): boolean {
-  return status.state !== TaskState.Running || stopping !== undefined;
+/** A task joins its service once it is running, which with a health check means healthy (R-O8). */
+function isInService({ status: { state } }: Task): boolean {
+  return state === TaskState.Running;
+}
+
+/** An endpoint is disabled again before its container gets the stop signal, so that peers drain it (R-O7, R-N6). */
+function isDisabled(task: Task, { stopping }: Container): boolean {
+  return !isInService(task) || stopping !== undefined;
 }
 
 /** The container that a task runs or, for a network attachment, holds the address of. */
@@ -124,7 +123,7 @@ function endpointsOf(task: Task, container: Container): readonly ServiceEndpoint
     const attached = container.networks.filter((each) => each.attachmentId === task.id && !isOnMachine(each));
     return attached.flatMap((network) => standaloneEndpoint(container, network));
   }
-  if (task.status.state !== TaskState.Running) return addressesOnly(task);
+  if (!isInService(task)) return addressesOnly(task);
   const { endpoint, serviceAnnotations } = task;
   return joinedNetworks(task).flatMap(({ networkId, name = '', addresses, aliases }) => {
     const [address] = addresses;
