@@ -51,10 +51,7 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
     if (record.registryOutages.has(seq))
       return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
-    if (fault.kind === 'write-files') {
-      const message = replacedBy(fault) === 'daemon.json' ? 'daemonJsonChanged' : 'swarmFolderChanged';
-      return link('command', actor, msg(message, actor));
-    }
+    if (replacedBy(fault) === 'swarm folder') return link('command', actor, msg('swarmFolderChanged', actor));
     const problem = fault.kind === 'stop' && fault.exited && refusedDaemonJson(record, fault.host, seq);
     if (problem) return link('command', actor, msg('daemonJsonRefused', actor, problem));
     if (fault.kind === 'stop' && fault.exited && hitStartLimit(record, fault.host, seq))

@@ -19,7 +19,6 @@ export const causes = {
   hostAdded: (host: string) => `${host} is added and boots.`,
   imagesReconfigured: (host: string) => `${host} gets a new behaviour profile for its images.`,
   swarmFolderChanged: (host: string) => `/var/lib/docker/swarm is removed or restored on ${host}.`,
-  daemonJsonChanged: (host: string) => `/etc/docker/daemon.json is changed on ${host}.`,
   daemonJsonRefused: (host: string, problem: string) =>
     `The engine of ${host} does not start with its daemon.json: ${problem}.`,
   heartbeatTimeout: (node: string, silent: string) =>

@@ -28,7 +28,6 @@ export const causes: typeof english = {
   hostAdded: (host) => zh`新增机器 ${host}，它正在启动。`,
   imagesReconfigured: (host) => zh`${host} 上镜像的行为配置被更改。`,
   swarmFolderChanged: (host) => zh`${host} 上的 /var/lib/docker/swarm 被删除或从备份恢复。`,
-  daemonJsonChanged: (host) => zh`${host} 上的 /etc/docker/daemon.json 被修改。`,
   daemonJsonRefused: (host, problem) => zh`${host} 的引擎因 daemon.json 无效而无法启动：${problem}。`,
   heartbeatTimeout: (node, silent) => zh`分发器为 ${node} 设置的定时器到期：${silent}没有心跳。`,
   imageOutOfMemory: (task, after, image) =>
